@@ -47,7 +47,12 @@ let package = Package(
     .target(name: "Profile", dependencies: facts),
     .target(name: "Cluster", dependencies: facts + ["Profile", "Services"]),
     .target(name: "Compose", dependencies: cluster),
-    .target(name: "Bootstrap", dependencies: compose + ["CZlib"], exclude: ["Steps"], plugins: ["EmbedFiles"]),
+    .target(
+      name: "Bootstrap",
+      dependencies: compose + ["CZlib"],
+      exclude: ["Steps", "baseline.txt"],
+      plugins: ["EmbedFiles"]
+    ),
     .target(name: "Delivery", dependencies: bootstrap),
     .target(name: "Operations", dependencies: delivery, exclude: ["Commands"], plugins: ["EmbedFiles"]),
     .target(name: "Pages", dependencies: delivery, plugins: ["EmbedFiles"]),

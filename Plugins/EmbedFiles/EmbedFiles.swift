@@ -9,7 +9,7 @@ import PackagePlugin
   /// For each target, the name of the type, and the file or directory to embed, relative to the package.
   private static let embeddings = [
     "Catalog": (type: "TableFile", path: "Sources/Catalog/Tables"),
-    "Bootstrap": (type: "StepFile", path: "Sources/Bootstrap/Steps"),
+    "Bootstrap": (type: "StepFile", path: "Sources/Bootstrap"),
     "Operations": (type: "CommandFile", path: "Sources/Operations/Commands"),
     "Pages": (type: "ManualFile", path: "SECURITY.md"),
     "kafka-cloud-init": (type: "DiagnosticReference", path: "docs/findings.md"),

@@ -8,13 +8,14 @@ extension BootPart {
   /// All shell files in the `Steps` directory, with their variables.
   ///
   /// The steps are in boot order. A failing step blocks all later steps, so important steps come first. If a step is
-  /// listed twice, its two conditions exclude each other. Files with similar text are adjacent, which helps gzip.
+  /// listed twice, its two conditions exclude each other. The order of the files of `Baseline` must stay.
   static let all: [BootPart] = [
-    .functions(.head, .main).reading([
+    .functions(.head, .core).reading([
       NodeVariable("CLUSTER", needsNewInstance: .ifChanged) { $0.cluster.name },
       NodeVariable("CLUSTER_ID", needsNewInstance: .ifChanged) { $0.cluster.explicitClusterID?.value },
       NodeVariable("BROKER_ID", needsNewInstance: .never) { String($0.node.id) },
     ]),
+    .functions(.core, .core),
     .functions(.formatIfUnused) { $1.data.format != .never },
     .functions(.devices),
     .functions(.runner).reading([
@@ -26,6 +27,10 @@ extension BootPart {
     .functions(.kafka).reading([
       NodeVariable("BOOTSTRAP", needsNewInstance: .never) { $0.cluster.clientSettings.bootstrap }
     ]),
+    .functions(.zookeeperServer) { $1.hasZooKeeper && ($1.holdsBlankBrokers || $1.checksQuorum) },
+    .functions(.ensemble) { $1.checksQuorum && $1.hasZooKeeper },
+    .functions(.quorum) { $1.checksQuorum && !$1.hasZooKeeper },
+    .functions(.blankZookeeper) { $1.holdsBlankBrokers && $1.hasZooKeeper },
     .functions(.docker).reading([
       NodeVariable("COMPOSE_FILE", needsNewInstance: .never) {
         ($0.rendered.needsCheckout ? "/opt/kafka-node/\($0.cluster.checkout.directory)" : "/etc/kafka-node")
@@ -33,9 +38,11 @@ extension BootPart {
       },
       NodeVariable("COMPOSE_IMAGE", needsNewInstance: .never) { $0.cluster.composeImage },
     ]),
-    .functions(.volumeCheck) { !$1.claimsVolumes },
+    .functions(.stop),
+    .functions(.volumeCheck),
     .functions(.imds) { $1.callsAWS || !$1.instanceMetadataPaths.isEmpty },
     .functions(.aws) { $1.callsAWS },
+    .functions(.instanceTag) { $1.claimsVolumes || $1.signalsStack },
     .functions(.guard) { $1.isSecured },
     .step(.packages),
     .functions(.beforeBundle) { $1.waitsForBundle },
@@ -123,6 +130,7 @@ extension BootPart {
       }
     ]),
     .functions(.renewal) { $1.isSecured },
+    .functions(.certificateMetric) { $1.isSecured && $1.alarmReceiver != nil },
     .functions(.caParameter) { $1.security?.parameter != nil }.reading([
       NodeVariable("AUTHORITY_PARAMETER", needsNewInstance: .ifChanged) { $0.cluster.security?.parameter }
     ]),
@@ -143,6 +151,18 @@ extension BootPart {
     .step(.start, .main).reading([
       NodeVariable("BROKER_SERVICES", needsNewInstance: .never) { $0.rendered.brokerServices.joined(separator: " ") }
     ]),
+    .functions(.blank) { $1.holdsBlankBrokers }.reading([
+      NodeVariable("PEERS", needsNewInstance: .never) { $0.cluster.peerBootstrap(of: $0.node) }
+    ]),
+    .functions(.blankKraft) { $1.holdsBlankBrokers && !$1.hasZooKeeper },
+    // A blank controller can't vote in a dynamic quorum.
+    .functions(.blankCombined) { $1.holdsBlankBrokers && $0.node.isBrokerController && !$1.hasDynamicQuorum }.reading([
+      NodeVariable("CONTROLLER_LISTENERS", needsNewInstance: .never) {
+        $0.cluster.controllerListeners.map(\.listenersEntry).joined(separator: ",")
+      }
+    ]),
+    .functions(.election) { $1.holdsBlankBrokers && $1.release.number >= Version(5, 4, 0) },
+    .functions(.electionBySetting) { $1.holdsBlankBrokers && $1.release.number < Version(5, 4, 0) },
     .step(.verify),
     .step(.alarms, with: "`alarms`") { $1.alarmReceiver != nil }.reading([
       NodeVariable("NAMESPACE", needsNewInstance: .ifChanged) { $0.cluster.stackName }

@@ -8,9 +8,11 @@ struct BootPart: Sendable {
 
   /// Where a script from `Steps` is installed on the node, unless it moves to the bundle.
   enum Destination {
-    /// The script is written to /usr/sbin/kafka-node as plain text, with its comments.
+    /// /usr/sbin/kafka-node, as plain text, up to `CodeLayout.compact`.
+    case core
+    /// The same, but only in `CodeLayout.readable`.
     case main
-    /// The script is written to /etc/kafka-node/support.sh, without its comments.
+    /// /etc/kafka-node/support.sh, without comments.
     case support
   }
 
@@ -61,6 +63,15 @@ struct BootPart: Sendable {
 
   /// The file's text without its `#!/bin/bash` line.
   var text: Substring { file.text.removingPrefix(BootScript.shebang) ?? file.text[...] }
+
+  /// Whether the part is in /usr/sbin/kafka-node, unless it moves to the bundle.
+  func isPlainText(in layout: CodeLayout) -> Bool {
+    switch layout {
+    case .readable, .baseline: destination != .support
+    case .compact: destination == .core
+    case .minimal, .withoutQuorumCheck, .withoutBlankCheck: file == .head
+    }
+  }
 
   /// The comment at the top of the file.
   var summary: String {

@@ -40,6 +40,9 @@ package struct NodeBundle: Sendable {
     name = "\(directory)/\(text.sha256)"
   }
 
+  /// Whether the text of a bundle has boot steps, and not only the monitoring files.
+  package static func hasSteps(_ text: [UInt8]) -> Bool { text.lines.contains { $0.starts(with: "step_".utf8) } }
+
   /// The parameters that hold the bundle, as gzip in base64.
   package var parameters: [(name: String, value: String)] {
     let encoded = Array(base64(gzip(Array(text.utf8), isOneLanguage: true)).utf8)

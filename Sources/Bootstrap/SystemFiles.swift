@@ -15,9 +15,20 @@ enum SystemFiles {
       NodeFile(path: "\(units)/docker.service.d/kafka-node.conf", content: dockerDropIn(of: cluster)),
       NodeFile(path: "/etc/docker/daemon.json", content: dockerSettings(of: cluster, networkCount: networkCount)),
     ]
+    if cluster.userDataFormat.layout != .baseline {
+      files.append(NodeFile(path: "\(units)/kafka-room.service", content: roomService))
+    }
     if cluster.alarmReceiver != nil { files += alarms }
     if cluster.isSecured { files += renewal }
     return files
+  }
+
+  /// The shell function that writes the files and runs `commands`, for user-data that has no space for them as YAML.
+  static func installer(of files: [NodeFile], in cluster: Cluster) -> String {
+    let lines: [String] =
+      files.map { "  install -Dm 644 /dev/stdin \($0.path) << 'EOF'\n\($0.content)EOF\n" }
+      + commands(of: cluster).map { "  \($0) || true\n" }
+    return "# Installs and starts the units. cloud-init runs this once.\nstep_units() {\n\(lines.joined())}\n"
   }
 
   /// The commands that cloud-init runs at the end of an instance's first boot.
@@ -79,8 +90,7 @@ enum SystemFiles {
   /// Restarting this unit leaves the containers running. systemd restarts it if it is killed, for example for lack of
   /// memory.
   ///
-  /// The unit enables SIGPIPE, which systemd ignores by default. The disk check `is_unused` relies on that signal to
-  /// stop reading as soon as it finds a sector with data.
+  /// The unit enables SIGPIPE, which systemd ignores by default, so that a step behaves as it does in an operator's shell.
   private static let bootService = """
     [Unit]
     After=kafka-node.service
@@ -90,6 +100,21 @@ enum SystemFiles {
     RemainAfterExit=yes
     Restart=on-failure
     IgnoreSIGPIPE=no
+    StandardOutput=journal+console
+
+    """
+
+  /// The systemd unit that stops Kafka before the data volume is full, and before a shutdown.
+  ///
+  /// It does not stop with kafka-node.service, so it also protects containers that an operator has started by hand.
+  private static let roomService: String = """
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
     StandardOutput=journal+console
 
     """

@@ -12,7 +12,7 @@ package struct UserData: Sendable {
 
   /// The document, as cloud-init reads it.
   package let document: [UInt8]
-  /// The document as gzip if that was requested, or if any node's document is too large as text; otherwise nil.
+  /// The document as gzip; nil in the text form.
   package let gzip: [UInt8]?
   fileprivate let header: [String]
   fileprivate let tree: Mapping
@@ -54,6 +54,8 @@ package struct UserDataBuilder: Sendable {
   private let cluster: Cluster
   private let script: BootScript
   private let isCompressed: Bool
+  /// The first commands of `runcmd`.
+  private let startCommands: [String]
   /// The files that are the same on all nodes.
   private let commonFiles: [YAMLNode]
 
@@ -62,11 +64,19 @@ package struct UserDataBuilder: Sendable {
 
   /// Prepares the parts of the user-data that all launch templates share.
   ///
-  /// `launches` has one list of nodes for each launch template. `isCompressed` selects gzip for all of them.
-  package init(for launches: [[RenderedNode]], in cluster: Cluster, isCompressed: Bool) {
+  /// `launches` has one list of nodes for each launch template.
+  package init(for launches: [[RenderedNode]], in cluster: Cluster) {
     self.cluster = cluster
-    self.isCompressed = isCompressed
-    let script = BootScript(for: launches.flatMap(\.self), in: cluster)
+    isCompressed = cluster.userDataFormat.isCompressed
+    let networkCount: Int = launches.joined().map(\.networkCount).max() ?? 1
+    let systemFiles: [NodeFile] = SystemFiles.all(of: cluster, networkCount: networkCount)
+    let installed: [NodeFile] = systemFiles.filter { Self.canBeInstalledLater($0, in: cluster) }
+    startCommands = installed.isEmpty ? SystemFiles.commands(of: cluster) : ["kafka-node units"]
+    let script: BootScript = BootScript(
+      for: launches.flatMap(\.self),
+      in: cluster,
+      installer: installed.isEmpty ? nil : SystemFiles.installer(of: installed, in: cluster)
+    )
     self.script = script
     let acls = NodeFile.acls(of: cluster)
     bundle = cluster.bundle.map { _ in
@@ -77,26 +87,38 @@ package struct UserDataBuilder: Sendable {
     let main: YAMLNode = [
       "path": "/usr/sbin/kafka-node", "permissions": .string("0755"), "content": .literal(script.main),
     ]
-    let file = Self.supportFile(of: script)
+    let written: [NodeFile] =
+      acls.filter { !$0.isBundled } + systemFiles.filter { !Self.canBeInstalledLater($0, in: cluster) }
     // If the whole document is gzipped, embed support.sh as plain text. Text compresses better than base64.
     let support: YAMLNode =
-      isCompressed
-      ? file.item
-      : ["path": .string(file.path), "encoding": "gz+b64", "content": .string(base64(script.packedSupport))]
-    let networkCount: Int = launches.joined().map(\.networkCount).max() ?? 1
-    commonFiles =
-      acls.filter { !$0.isBundled }.map(\.item) + SystemFiles.all(of: cluster, networkCount: networkCount).map(\.item)
-      + [main, support]
+      isCompressed ? Self.supportFile(of: script, in: cluster).item : Self.encodedSupport(of: script)
+    commonFiles = written.map(\.item) + [main, support]
   }
 
-  private static func supportFile(of script: BootScript) -> NodeFile {
-    NodeFile(path: "/etc/kafka-node/\(supportName)", content: script.support)
+  /// Whether a file is written by support.sh, which comes too late for a file that the profile replaces or extends.
+  private static func canBeInstalledLater(_ file: NodeFile, in cluster: Cluster) -> Bool {
+    let layout: CodeLayout = cluster.userDataFormat.layout
+    let ownFiles: [YAMLNode] = cluster.cloudConfig["write_files"]?.sequence ?? []
+    return layout != .readable && layout != .baseline
+      && !ownFiles.contains { $0.mapping?["path"]?.scalar?.text == file.path }
+  }
+
+  private static let supportPath: String = "/etc/kafka-node/\(supportName)"
+
+  private static func supportFile(of script: BootScript, in cluster: Cluster) -> NodeFile {
+    let isIndented: Bool = !cluster.userDataFormat.isCompressed || !cluster.userDataFormat.layout.isCondensed
+    return NodeFile(path: supportPath, content: script.support(keepsIndentation: isIndented))
+  }
+
+  private static func encodedSupport(of script: BootScript) -> YAMLNode {
+    let bytes: [UInt8] = gzip(Array(script.support(keepsIndentation: false).utf8), isOneLanguage: true)
+    return ["path": .string(supportPath), "encoding": "gz+b64", "content": .string(base64(bytes))]
   }
 
   /// The document to compress, in which support.sh is not encoded a second time.
   package func documentForGzip(of userData: UserData) -> [UInt8] {
     if isCompressed { return userData.document }
-    let support = Self.supportFile(of: script)
+    let support = Self.supportFile(of: script, in: cluster)
     var tree = userData.tree
     tree["write_files"] = .sequence(
       (tree["write_files"]?.sequence ?? []).map {
@@ -112,10 +134,12 @@ package struct UserDataBuilder: Sendable {
   package func userData(of launch: NodeGroup, _ nodes: [RenderedNode], launchHash: String) -> UserData {
     let files = NodeFile.all(of: nodes, in: cluster).compactMap(item) + commonFiles
     let header = header(of: launch, launchHash: launchHash)
-    let userData = UserData(header: header, tree: tree(files), isCompressed: isCompressed)
-    if userData.isWithinSizeLimit || cluster.packages.isEmpty { return userData }
-    // Version 0.5 listed the packages only once. Omit the advice, which the README has too, so that its profiles keep their form.
-    return UserData(header: [header[0]], tree: userData.tree, isCompressed: isCompressed)
+    let tree: Mapping = tree(files)
+    let layout: CodeLayout = cluster.userDataFormat.layout
+    let userData = UserData(header: layout.isCondensed ? [header[0]] : header, tree: tree, isCompressed: isCompressed)
+    // The boundaries of version 0.6 include this second attempt.
+    if layout != .baseline || userData.isWithinSizeLimit || cluster.packages.isEmpty { return userData }
+    return UserData(header: [header[0]], tree: tree, isCompressed: isCompressed)
   }
 
   private func item(_ file: NodeFile) -> YAMLNode? {
@@ -132,7 +156,7 @@ package struct UserDataBuilder: Sendable {
   private func tree(_ files: [YAMLNode]) -> Mapping {
     let config = cluster.cloudConfig
     let commands = config["runcmd"]?.sequence ?? []
-    let start = SystemFiles.commands(of: cluster) + (commands.isEmpty ? [] : SystemFiles.prerequisites(of: cluster))
+    let start = startCommands + (commands.isEmpty ? [] : SystemFiles.prerequisites(of: cluster))
     var tree: Mapping = [
       "write_files": YAMLNode(.sequence(files + SystemFiles.withBootDropIns(config["write_files"]?.sequence ?? []))),
       "runcmd": YAMLNode(.sequence(start.map(YAMLNode.string) + commands)),

@@ -20,6 +20,8 @@ package struct Carryover: Sendable {
   package var migration: MigrationStage?
   /// Whether the cluster runs without a hosted zone, in which case its host names already resolve some other way.
   package var lacksHostedZone = false
+  /// The form of the user-data that the nodes were launched with; nil for a new cluster.
+  package var userDataFormat: UserDataFormat?
 
   // MARK: Growing
 

@@ -80,8 +80,7 @@ package struct Cluster: Sendable {
   package let composeImage: String
   /// Images in Amazon ECR, including those of an `--upstream` compose file.
   package internal(set) var privateImages: [PrivateImage] = []
-  /// The content that nodes download because it does not fit into the user-data; nil if everything fits.
-  package internal(set) var bundle: BundleContent?
+  package internal(set) var userDataFormat: UserDataFormat = .text
   package let rootVolume: Volume
   package let keyName: String?
   /// The ids of existing security groups; empty if the program creates a security group.
@@ -102,6 +101,8 @@ package struct Cluster: Sendable {
   package let hostedZone: String?
   /// Whether the Auto Scaling groups wait until a new broker is in sync.
   package let hasLifecycleHook: Bool
+  /// The profile's `user_data_form`.
+  package let requestedForm: UserDataForm?
   package let alarmReceiver: AlarmReceiver?
   /// Days to keep daily snapshots; nil for no backups.
   package let backupDays: Int?

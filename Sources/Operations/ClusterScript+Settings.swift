@@ -1,3 +1,4 @@
+import Bootstrap
 import Catalog
 import Cluster
 import Delivery
@@ -45,6 +46,7 @@ extension ClusterScript {
       ("IDENTITY", cluster.identity.value.rawValue),
       flag("CLAIMS", cluster.claimsVolumes),
       ("RELEASE", cluster.release.version),
+      ("NODE_FIXES", NodeFix.all(of: cluster).map { "\($0.marker) \($0.risk)" }.joined(separator: "\n")),
       ("REQUIRES", cluster.dataRequirements),
       ("COST", cost.total.map(String.init) ?? ""),
       ("PRICE_CAVEAT", cluster.priceCaveat),

@@ -86,7 +86,12 @@ package struct Pipeline {
     let (cluster, state, upstream) = (profile.cluster, profile.state, upstream?.tree)
     guard let compose = ComposeFiles(of: cluster, upstream: upstream, carryover: profile.carryover, into: &diagnostics)
     else { return nil }
-    let userData = UserDataPacker.smallestForm(of: cluster, compose: compose, encoding: encoding)
+    let userData = UserDataPacker.packing(
+      cluster,
+      compose: compose,
+      encoding: encoding,
+      previous: profile.carryover.userDataFormat
+    )
 
     if purpose == .write { profile.checkName(into: &diagnostics) }
     var ofChange = DiagnosticCollector()

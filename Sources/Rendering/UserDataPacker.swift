@@ -16,7 +16,7 @@ import YAML
 struct UserDataPacker {
   /// The limit in bytes on the total size of a cluster's user-data.
   ///
-  /// For comparison, a secured cluster of 1,000 nodes needs 43 MiB.
+  /// For comparison, a secured cluster of 1,000 nodes needs about 50 MiB.
   private static let maxDocumentBytes = 64 << 20
 
   /// The cluster with the images and the bundle that this form of user-data downloads.
@@ -34,40 +34,76 @@ struct UserDataPacker {
 
   /// Builds user-data that fits EC2's size limit.
   ///
-  /// Takes the first form that fits for every node: plain, gzip, then gzip with more and more files in a bundle. If none
-  /// fits, the result contains the error from the last attempt.
-  static func smallestForm(of cluster: Cluster, compose: ComposeFiles, encoding: Encoding) -> UserDataPacker {
+  /// The profile's content decides the form: it is the first in which that content fits beside the code of `Baseline`. Our
+  /// current code then gets the first layout that fits. If no form fits, the result contains the error from the last attempt.
+  static func packing(_ cluster: Cluster, compose: ComposeFiles, encoding: Encoding, previous: UserDataFormat?)
+    -> UserDataPacker
+  {
     let images: [String] = compose.nodes.joined().flatMap(\.images)
-    func attempt(bundle: BundleContent?, isCompressed: Bool) -> UserDataPacker {
-      UserDataPacker(
-        of: cluster.downloading(images: images, bundle: bundle),
-        compose: compose,
-        encoding: encoding,
-        isCompressed: isCompressed
-      )
+    func attempt(_ form: UserDataFormat, _ layout: CodeLayout, after earlier: UserDataPacker? = nil) -> UserDataPacker {
+      var format: UserDataFormat = form
+      format.layout = layout
+      let cluster: Cluster = cluster.downloading(images: images, format: format)
+      return UserDataPacker(of: cluster, compose: compose, encoding: encoding, reusing: earlier)
     }
-    var fitted: UserDataPacker = attempt(bundle: nil, isCompressed: encoding.isCompressed)
-    let bundles: [BundleContent?] = [nil] + BundleContent.allCases.filter { $0 != .monitoring || cluster.hasMetrics }
-    for bundle in bundles where fitted.needsSmallerForm { fitted = attempt(bundle: bundle, isCompressed: true) }
-    return fitted
+    func firstFit(_ form: UserDataFormat, _ layouts: [CodeLayout], after earlier: UserDataPacker? = nil)
+      -> UserDataPacker?
+    {
+      for layout in layouts {
+        let packer: UserDataPacker = attempt(form, layout, after: earlier)
+        if !packer.isTooLarge { return packer }
+      }
+      return nil
+    }
+    let complete: [CodeLayout] = CodeLayout.allCases.filter(\.isComplete)
+    let kept: UserDataFormat? = keptForm(of: cluster, encoding: encoding, previous: previous)
+    let forms: [UserDataFormat] =
+      [.text, .gzip] + BundleContent.allCases.filter { $0 != .monitoring || cluster.hasMetrics }.map { .bundled($0) }
+    for form in forms.drop(while: { $0 != kept ?? .text }) {
+      // Users can't tell the two full bundles apart, so the first has no boundary to keep.
+      let hasBoundary: Bool = form.bundle != .full
+      // `readable` is larger than the baseline. A running cluster may keep its form beyond the boundary.
+      let preferred: [CodeLayout] = form == kept || !hasBoundary ? complete : [.readable]
+      if let packer: UserDataPacker = firstFit(form, preferred) { return packer }
+      if hasBoundary, let baseline: UserDataPacker = firstFit(form, [.baseline]) {
+        let others: [CodeLayout] = CodeLayout.allCases.filter { !preferred.contains($0) && $0 != .baseline }
+        return baseline.errors.hasErrors ? baseline : firstFit(form, others, after: baseline) ?? baseline
+      }
+    }
+    return attempt(.bundled(.fullWithMainSteps), .minimal)
   }
 
-  private var needsSmallerForm: Bool {
+  /// The form that the profile asks for, or else that of the running cluster.
+  private static func keptForm(of cluster: Cluster, encoding: Encoding, previous: UserDataFormat?) -> UserDataFormat? {
+    switch cluster.requestedForm {
+    case .text: .text
+    case .gzip: .gzip
+    case .bundle: .bundled(.full)
+    case nil where previous?.bundle == .monitoring && !cluster.hasMetrics: .gzip
+    // With that encoding, both forms have the gzip file.
+    case nil where previous == .gzip && encoding.isCompressed: nil
+    case nil: previous
+    }
+  }
+
+  private var isTooLarge: Bool {
     if errors.hasErrors { return errors.all.first?.id == .userDataTooLarge }
+    if cluster.bundle == .fullWithMainSteps { return false }
     // A template that repeats the user-data for each node needs an S3 bucket. Prefer a bundle if it asks nothing of the user.
     return cluster.delivers(.cloudformation) && !cluster.usesAWSCLI && cluster.instanceProfile == nil
-      && launches.first?.userData.gzip != nil && !CloudFormation.canShareText(of: launches.map(\.document))
+      && cluster.userDataFormat.isCompressed && !CloudFormation.canShareText(of: launches.map(\.document))
   }
 
-  private init(of cluster: Cluster, compose: ComposeFiles, encoding: Encoding, isCompressed: Bool) {
+  /// `earlier` is a complete attempt in the same form, whose manifest entries don't depend on the layout.
+  private init(of cluster: Cluster, compose: ComposeFiles, encoding: Encoding, reusing earlier: UserDataPacker?) {
     self.cluster = cluster
-    builder = UserDataBuilder(for: compose.nodes, in: cluster, isCompressed: isCompressed)
+    builder = UserDataBuilder(for: compose.nodes, in: cluster)
+    manifestEntries = earlier?.manifestEntries ?? [:]
     var total = 0
     for (launch, nodes) in zip(cluster.nodeGroups, compose.nodes) {
       let template = LaunchTemplate(of: launch, in: cluster)
-      let facts = nodes.map { Rendering.manifestEntry(for: $0, of: nodes, by: template, in: cluster) }
-      for (node, facts) in zip(nodes, facts) { manifestEntries[node.node.id] = facts }
-      let launchHash = AcceptedHashes.launchHash(of: zip(nodes, facts).map { ($1, compose.trees[$0.node.id]) })
+      let launchHash: String =
+        earlier?.launchHashes[launchHashes.count] ?? addManifestEntries(of: nodes, by: template, compose: compose)
       launchHashes.append(launchHash)
       let userData = builder.userData(of: launch, nodes, launchHash: launchHash)
       total += userData.document.count
@@ -81,6 +117,15 @@ struct UserDataPacker {
       }
       launches.append(RenderedNodeGroup(template: template, nodes: nodes, userData: userData, encoding: encoding))
     }
+  }
+
+  /// Adds the entries of a launch template's nodes, and returns their launch hash.
+  private mutating func addManifestEntries(of nodes: [RenderedNode], by template: LaunchTemplate, compose: ComposeFiles)
+    -> String
+  {
+    let facts: [Mapping] = nodes.map { Rendering.manifestEntry(for: $0, of: nodes, by: template, in: cluster) }
+    for (node, facts) in zip(nodes, facts) { manifestEntries[node.node.id] = facts }
+    return AcceptedHashes.launchHash(of: zip(nodes, facts).map { ($1, compose.trees[$0.node.id]) })
   }
 
   /// The nodes whose user-data was built.

@@ -1,3 +1,4 @@
+import Bootstrap
 import Catalog
 import Cluster
 import Delivery
@@ -68,6 +69,7 @@ package struct StateLoader {
       deployment.lineage = Lineage(manifest) { [read] in try? read($0)?.get() }
       content = .present(deployment)
       carryover.add(deployment)
+      carryover.userDataFormat = userDataFormat(of: manifest)
       carryover.commands = PreviousCommands(in: nodes.map(\.composeFile) + userDataWithScripts(of: manifest))
     }
     return PreviousState(
@@ -145,6 +147,16 @@ package struct StateLoader {
     }
     guard let stored, has(ClusterScript.path) else { return (stored, generatedFiles) }
     return (AcceptedHashes.addingLaunchHashes(to: stored, read: readIfPossible), generatedFiles)
+  }
+
+  /// The form of the user-data, as the files show it, because earlier versions of this program recorded none.
+  private func userDataFormat(of manifest: RenderManifest) -> UserDataFormat? {
+    if let bundle: [UInt8] = try? read(NodeBundle.path)?.get() {
+      return .bundled(NodeBundle.hasSteps(bundle) ? .full : .monitoring)
+    }
+    let directory: String = has("brokers") ? "brokers" : "broker-\(manifest.nodes.keys.min() ?? 0)"
+    let document: [UInt8]? = try? read("\(directory)/user-data.yaml")?.get()
+    return document.map { $0.normalizedText.count > UserData.limit ? .gzip : .text }
   }
 
   /// One user-data document for each distinct set of commands and files from the profile.

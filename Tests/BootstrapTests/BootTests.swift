@@ -28,6 +28,8 @@ struct BootTests {
       second.output == """
         \(machine.stepNames.map { "kafka-node: \($0)" }.joined(separator: "\n"))
         0
+        \(compose) --no-start --no-recreate broker
+        \(compose) zookeeper
         \(compose) zookeeper broker
         \(compose) --no-start --no-recreate kafka-manager
         \(compose) kafka-manager
@@ -50,27 +52,57 @@ struct BootTests {
   }
 
   @Test(
-    "the service retries from the first step until the broker is up, and after that only what failed",
-    arguments: [("/repository", "checkout"), ("/brokers", "verify")]
+    "the service retries from the first step until Kafka has started, and after that only what failed",
+    arguments: [("/repository", "checkout"), ("/brokers", "verify"), ("/disks", "disk")]
   )
   func service(fault: (missing: String, step: String)) throws {
     let machine = try machine(profile: Machine.withRegistry)
     // The fault is fixed while the service waits for the second time.
-    try machine.replace(
-      "sleep",
-      by:
-        "[ $1 != 60 ] || exec /usr/bin/sleep 60; echo >> /waits; [ $(wc -l < /waits) != 2 ] || mv /gone \(fault.missing)"
-    )
+    try machine.replace("sleep", by: "[ $1 != 30 ] || echo >> /waits; [ $(wc -l < /waits) != 2 ] || [ ! -e /gone ] || mv /gone \(fault.missing)")
+    try machine.replace("blkid", by: #"[ -e /disks ] && exec /usr/sbin/blkid "$@""#)
     let run = try machine.run(
       "mv \(fault.missing) /gone; timeout 120 kafka-node service; echo status $?",
       withStepNames: true
     )
     let steps = run.output.matches(of: #/kafka-node: ([a-z-]+)\n/#).map { String($0.output.1) }
     let all = machine.stepNames
-    let attempt = all.prefix { $0 != fault.step } + [fault.step]
-    let expected: [String] = fault.step == "verify" ? Array(attempt + attempt) + all : all + [fault.step, fault.step]
-    #expect(steps == expected, "\(run.output)")
+    let before = Array(all.prefix { $0 != fault.step })
+    let repeated = (fault.step == "disk" ? before : []) + [fault.step]
+    #expect(steps == before + [fault.step] + repeated + repeated + all.dropFirst(before.count + 1), "\(run.output)")
     #expect(run.output.hasSuffix("status 0\n"), "\(run.output)")
+  }
+
+  @Test func `boot and the service that it starts run each step only once`() throws {
+    let machine = try machine()
+    try machine.replace(
+      "systemctl",
+      by: "[ \"$1 $2\" != 'start kafka-node' ] || { kafka-node service > /service 9>&- & }"
+    )
+    let run = try machine.run(
+      "kafka-node boot > /boot; while pgrep -f 'node service' > /dev/null; do sleep 1; done; cat /boot /service | grep ^kafka-node:",
+      withStepNames: true
+    )
+    #expect(run.output == machine.stepNames.map { "kafka-node: \($0)\n" }.joined())
+  }
+
+  @Test func `a retry does not start a companion again that has started once`() throws {
+    let machine = try machine(profile: Machine.plain.replacing("broker]", with: "broker, schema-registry, rest-proxy]"))
+    try machine.replace("sleep", by: "rm /no-image")
+    let run = try machine.run(
+      "echo rest-proxy > /no-image; kafka-node service &> /dev/null; sed -n 's/.*--quiet-pull \\([a-z].*\\)/\\1/p' /calls"
+    )
+    #expect(run.output == "zookeeper\nzookeeper broker\nschema-registry\nrest-proxy\n")
+  }
+
+  @Test func `a hung pull blocks no other command`() throws {
+    let run = try machine(profile: Machine.withRegistry).run(
+      """
+      kafka-node mount; touch /stalled; kafka-node services &> /dev/null &
+      until grep -qs ' up ' /calls; do sleep 1; done
+      rm /stalled; for step in mount directories start services; do timeout 20 kafka-node $step > /dev/null || echo $step; done
+      """
+    )
+    #expect(run.output == "")
   }
 
   @Test func `a failed optional step does not block later steps, and its state says so`() throws {
@@ -78,7 +110,7 @@ struct BootTests {
     try machine.set(["OPTIONAL_STEPS": "schemas"])
     try machine.replace("kafka-topics", by: "echo 'no leader' >&2; exit 1")
     let run = try machine.run("kafka-node boot > /dev/null 2>&1; cd /run/kafka-node/steps; cat schemas services")
-    #expect(run.output == "optional: no leader\ndone\n")
+    #expect(run.output == "optional: could not create _schemas. Start the other brokers.\ndone\n")
   }
 
   @Test func `a node that learns its id from its volume runs only that broker's steps`() throws {
@@ -89,14 +121,19 @@ struct BootTests {
   }
 
   @Test(
-    "at a shutdown the broker stops first, within two minutes",
-    arguments: [("stopping", "docker stop -t 120 broker\n"), ("running", "")]
+    "the guard's unit stops the broker first at a shutdown, within two minutes, and otherwise stops nothing",
+    arguments: [
+      ("stopping", "docker stop -t 120 broker\ndocker compose -f /etc/kafka-node/docker-compose.yml stop\n"),
+      ("running", ""),
+    ]
   )
-  func stop(system: String, first: String) throws {
+  func stop(system: String, calls: String) throws {
     let machine = try Machine()
     try machine.replace("systemctl", by: "[ $1 != is-system-running ] || echo \(system)")
-    let run = try machine.run("sed -n 's/^ExecStop=-//p' /etc/systemd/system/kafka-node.service | sh; cat /calls")
-    #expect(run.output == "\(first)docker compose -f /etc/kafka-node/docker-compose.yml stop\n")
+    let run = try machine.run(
+      "touch /calls; sed -n 's/^ExecStop=-//p' /etc/systemd/system/kafka-room.service | sh; cat /calls"
+    )
+    #expect(run.output == calls)
   }
 
   @Test func `nothing starts without the volume`() throws {
@@ -144,14 +181,11 @@ struct BootTests {
     )
   }
 
-  @Test func `a blocked git server is tried less and less often, and holds up no other step`() throws {
+  @Test func `a blocked git server is tried less often, and holds up no other step`() throws {
     let machine = try machine()
     try machine.set(["STEPS": "verify checkout"])
-    try machine.replace(
-      "sleep",
-      by: "[ $1 = 30 ] || exit 1; printf . >> /rounds; [ $(wc -c < /rounds) -lt 12 ] || kill $PPID"
-    )
-    try machine.replace("git", by: "flock -n /run/kafka-node printf x >> /rounds; exit 1")
-    #expect(try machine.run("kafka-node service &> /dev/null; cat /rounds").output == "x.x..x....x.")
+    try machine.replace("sleep", by: "echo $1 >> /pauses; [ $(wc -l < /pauses) -lt 4 ] || kill $PPID")
+    try machine.replace("git", by: "timeout 20 kafka-node mount; exit 1")
+    #expect(try machine.run("kafka-node service &> /dev/null; ls /data && cat /pauses").output == "30\n90\n30\n90\n")
   }
 }

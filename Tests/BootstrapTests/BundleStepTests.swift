@@ -83,7 +83,9 @@ struct BundleStepTests {
       """
     )
     #expect(waiting.output == "0\nfalse\npackages:done\nbundle:failed\nkafka-node: the bundle is not installed yet.\n")
-    let booted = try machine.run("kafka-node boot > /dev/null; echo $?; ls /data; grep -c ' up .* broker' /calls")
+    let booted = try machine.run(
+      "kafka-node boot > /dev/null; echo $?; ls /data; grep -c ' up .* zookeeper broker' /calls"
+    )
     #expect(booted.output == "0\nkafka-data\nzk-data\nzk-txn-logs\n1\n")
   }
 
@@ -105,8 +107,11 @@ struct BundleStepTests {
     let missing = names.filter {
       words.contains($0) && !loader.contains("\($0)() {") && !loader.contains("is_defined \($0)")
     }
-    // `status` calls the first two only if the broker is up.
-    #expect(Set(missing) == ["topics", "count_under_replicated", "install_bundle"])
+    // `status` calls these only once the volume is mounted.
+    let later: Set<Substring> = [
+      "require_docker", "check_certificates", "check_quorum", "topics", "count_under_replicated",
+    ]
+    #expect(Set(missing).subtracting(later) == ["install_bundle"])
   }
 
   @Test(

@@ -109,7 +109,7 @@ struct DiskTests {
     let machine = try Machine()
     let disk = try machine.attach()
     let before = disk.lastWrite
-    let run = try machine.run("mkdir /run/kafka-node; flock -o /run/kafka-node timeout 3 kafka-node disk")
+    let run = try machine.run("mkdir /run/kafka-node; flock -o /run/kafka-node/disk.lock timeout 3 kafka-node disk")
     #expect(run.status == 124 && disk.lastWrite == before, "\(run.output)")
   }
 

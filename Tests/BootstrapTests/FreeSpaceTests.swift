@@ -10,7 +10,9 @@ struct FreeSpaceTests {
 
   @Test func `a volume that has grown gets a larger file system, and a larger reserve`() throws {
     try machine.attach("mkfs.xfs -qKd size=500m -m uuid=$uuid $disk", mebibytes: 1024)
-    let run = try machine.run("kafka-node mount; kafka-node room; findmnt -bno SIZE /data; stat -c %s /data/reserve")
+    let run = try machine.run(
+      "kafka-node mount; kafka-node room > /dev/null; findmnt -bno SIZE /data; stat -c %s /data/reserve"
+    )
     let numbers = run.output.split(whereSeparator: \.isWhitespace).compactMap { Int($0) }
     #expect(numbers.count == 2 && numbers[0] > 900_000_000 && numbers[1] > 45_000_000, "\(run.output)")
   }
@@ -27,7 +29,7 @@ struct FreeSpaceTests {
     try machine.attach(Machine.makeOurs, mebibytes: 1024)
     let run = try machine.run(
       """
-      kafka-node mount; kafka-node room
+      kafka-node mount; kafka-node room > /dev/null
       look() { kafka-node room &> /dev/null; [ -e /data/reserve ] && echo kept || echo given; }
       dd if=/dev/zero of=/data/topic bs=1M 2> /dev/null; look; mv /brokers /away; look; rm /data/reserve; look
       mv /away /brokers; df --output=pcent /data | tail -n 1; look; rm /data/topic; look
@@ -36,21 +38,55 @@ struct FreeSpaceTests {
     #expect(run.output == "kept\nkept\ngiven\n 95%\ngiven\nkept\n", "\(run.output)")
   }
 
-  @Test func `a full volume stops Kafka, which starts again only with free space`() throws {
+  /// Runs a script in which `leave PERMILLE` fills the volume, and prints the calls to Docker that the guard then makes.
+  private func fill(_ script: String) throws -> String {
     try machine.attach(Machine.makeOurs, mebibytes: 1024)
-    let run = try machine.run(
+    return try machine.run(
       """
-      kafka-node mount; kafka-node room; dd if=/dev/zero of=/data/topic bs=1M 2> /dev/null; : > /calls
-      kafka-node room; kafka-node start 2>&1; cat /calls
-      rm /data/reserve; kafka-node start; grep -c ' up ' /calls
+      kafka-node mount; kafka-node directories; kafka-node room > /dev/null
+      leave() {
+        rm -f /data/topic; fallocate -l $(($(stat -fc "%a*%S - %b*%S*$1/1000" /data))) /data/topic
+        : > /calls; kafka-node room > /dev/null 2>> /log; echo $1: $(grep -E '^docker (kill|restart)' /calls)
+      }
+      \(script)
       """
-    )
+    ).output
+  }
+
+  @Test func `the broker stops before the voter, and both start again at a lower level`() throws {
     #expect(
-      run.output == """
-        kafka-node: /data is full. Enlarge the volume.
-        docker kill zookeeper broker
-        systemctl restart kafka-node-boot
+      try fill("leave 25; leave 15; leave 15; leave 5; leave 35; leave 45; leave 45; cut -d . -f 1 /log") == """
+        25:
+        15: docker kill -s TERM broker
+        15:
+        5: docker kill -s KILL zookeeper
+        35:
+        45: docker restart zookeeper docker restart broker
+        45:
+        kafka-node: stopping broker: /data is full
+        kafka-node: stopping zookeeper: /data is full
+        kafka-node: starting zookeeper: /data has free space
+        kafka-node: starting broker: /data has free space
+
+        """
+    )
+  }
+
+  @Test(arguments: ["echo broker > /stopped; leave 15", "leave 15; kafka-node stop"])
+  func `the guard does not start a broker that an operator has stopped`(stop: String) throws {
+    #expect(try fill("{ \(stop); } > /dev/null; leave 100") == "100:\n")
+  }
+
+  @Test(arguments: ["start", "check_volume"])
+  func `neither Kafka nor Docker starts on a full volume, until the reserve is deleted`(command: String) throws {
+    let start = "kafka-node \(command) > /dev/null; echo $?"
+    #expect(
+      try fill("leave 25; \(start); { leave 15; leave 35; } > /dev/null; \(start); rm /data/reserve; \(start)") == """
+        25:
+        0
+        kafka-node: /data is full. Enlarge the volume. Or stop the producers, delete /data/reserve, and shorten the retention.
         1
+        0
 
         """
     )

@@ -291,7 +291,7 @@ func userDataFiles(profile: String) throws -> [String: String] {
   let tree = try parsed(String(decoding: rendering.launches[0].document, as: UTF8.self))
   let bundle = rendering.files.first { $0.path == "bundle.sh" }.map { String(decoding: $0.bytes, as: UTF8.self) }
   let files = tree.mapping?["write_files"]?.sequence ?? []
-  return Dictionary(
+  let written = Dictionary(
     uniqueKeysWithValues: files.compactMap { file in
       guard let path = file.mapping?["path"]?.scalar, let content = file.mapping?["content"]?.scalar else { return nil }
       guard file.mapping?["encoding"] != nil else { return (path.text, content.text) }
@@ -300,6 +300,9 @@ func userDataFiles(profile: String) throws -> [String: String] {
       )
     } + (bundle.map { [("/bundle.sh", $0)] } ?? [])
   )
+  // What the step `units` writes.
+  let units = (written[supportPath] ?? "").matches(of: #/(?s)/dev/stdin (\S+) << 'EOF'\n(.*?)EOF\n/#)
+  return written.merging(units.map { (String($0.output.1), String($0.output.2)) }) { first, _ in first }
 }
 
 /// Renders a profile's cluster.

@@ -36,6 +36,7 @@ struct MountTests {
     let again = "sed -i s/noatime/ro/ /etc/fstab; kafka-node mount 2> /dev/null; cat /etc/fstab"
     let run = try machine.run("kafka-node mount; \(again)")
     #expect(run.output == "LABEL=root / ext4 defaults 0 1\n\(line)\n")
+    #expect(try machine.run("cat /etc/fstab.orig").output == "LABEL=root / ext4 defaults 0 1\n")
   }
 
   @Test func `the bare mount point can't be written to, but the volume can`() throws {
@@ -66,6 +67,13 @@ struct MountTests {
     try machine.attach("\(Machine.makeOurs); \(damage)")
     let run = try machine.run("kafka-node mount")
     #expect(run.status != 0 && run.output.contains("mount: /data: "), "\(run.output)")
+  }
+
+  @Test(arguments: ["mount", "status"]) func `a failed file system is reported as such`(command: String) throws {
+    try machine.attach(Machine.makeOurs)
+    let run = try machine.run("kafka-node mount; xfs_io -x -c shutdown /data; kafka-node \(command)")
+    #expect(run.status == 1 && run.output.contains("the file system at /data has failed."), "\(run.output)")
+    #expect(!run.output.contains("not mounted yet"))
   }
 
   @Test func `a power cut leaves the old fstab or the new one`() throws {

@@ -49,7 +49,7 @@ struct PackageTests {
     let run = try machine.run(
       """
       mkdir -p /snap/bin /snap/aws-cli/current/bin; cp /commands/aws /snap/bin; mv /commands/aws /snap/aws-cli/current/bin
-      . \(supportPath); use_aws; type -p aws
+      . /etc/kafka-node/node.env; . \(supportPath); use_aws; type -p aws
       """
     )
     #expect(run.output == "/snap/aws-cli/current/bin/aws\n")

@@ -35,11 +35,18 @@ import Testing
 
     """,
     BundleStepTests.monitoring, BundleStepTests.full,
+    Machine.secured.replacing(
+      "count: 1, host: kafka.example.internal",
+      with: "count: 3, host: 'k{id}.example.internal', zones: [eu-west-1a]"
+    )
+      + "\ndelivery: [cloudformation]\nalarms: {email: ops@example.com}\n",
     Machine.plain.replacing("owner: 12345", with: "format: never"),
   ]
 
   /// All shell code of a profile's nodes as one script, with its comments.
   private func script(of profile: String) throws -> String {
+    let isComplete = try rendering(profile: "cluster: prod\n" + profile).cluster.omittedCode.isEmpty
+    let profile = (isComplete ? "" : "user_data_form: bundle\n") + profile
     let support = try #require(
       try rendering(profile: "cluster: prod\n" + profile).files.first { $0.path == "support.sh" }
     )
@@ -88,12 +95,9 @@ import Testing
     }
   }
 
-  @Test(arguments: [Machine.plain, Machine.secured, BundleStepTests.full])
-  func `the steps that format, mount, chown, check out and start are commented plain text in every form`(
-    profile: String
-  ) throws {
-    let document = try rendering(profile: "cluster: prod\n" + profile).launches[0].document
-    let steps = String(decoding: document, as: UTF8.self).matches(of: #/\n {4}# [^\n]+\n {4}step_([a-z]+)\(\) /#)
-    #expect(Set(steps.map(\.output.1)).isSuperset(of: ["disk", "mount", "directories", "start", "checkout"]))
+  @Test func `each conditional line names a file`() throws {
+    let text = try Self.parts.map { try String(contentsOfFile: "\(steps)/\($0)", encoding: .utf8) }.joined()
+    let names = Set(text.matches(of: #/\S # with (\S+)\n/#).map { "\($0.output.1).sh" })
+    #expect(names.count > 5 && names.isSubset(of: Self.parts), "\(names)")
   }
 }

@@ -1,4 +1,6 @@
+import Bootstrap
 import Foundation
+import Rendering
 import TestSupport
 import Testing
 
@@ -47,8 +49,14 @@ struct StatusTests {
     arguments: [
       (
         "mount -o remount,size=1m /data; head -c 1000k /dev/zero > /data/topic",
-        "/data is full. Enlarge the volume."
+        "/data is full. Enlarge the volume. Or stop the producers, delete /data/reserve, and shorten the retention."
       ),
+      ("sed -i '1s/$/ (unhealthy)/' /containers", "container zookeeper is not up: Up 3 minutes (unhealthy)"),
+      (
+        "echo This ZooKeeper instance is not currently serving requests > /zookeeper",
+        "ZooKeeper is not in a quorum. Do not restart or replace a running broker."
+      ),
+      ("echo 'a:1 (id: 1 rack: null) -> ERROR: time-out' > /brokers", "this broker did not respond in time."),
       (
         "printf 'broker Up 2 minutes\\nzookeeper Exited (1) 2 minutes ago\\nown Up 1 minute\\n' > /containers",
         "container zookeeper is not up: Exited (1) 2 minutes ago"
@@ -85,6 +93,33 @@ struct StatusTests {
     let run = try status(after: "\(machine); \(example.make)")
     #expect(run.status == 1)
     #expect(run.output.split(separator: "\n").dropFirst().first == example.says[...], "\(run.output)")
+  }
+
+  /// The output of `kafka-metadata-quorum describe --replication`, of which Kafka 3.9 added the second column.
+  @Test(arguments: [
+    ("10002 AAAA 9 0 99000 99000 Follower", "healthy"),
+    ("10002 AAAA 5 4 60000 60000 Follower", "controller 10002 is not in a quorum. Do not"),
+    ("10002 -1 10 -1 -1 Follower", "controller 10002 is not in a quorum. Do not"),
+    ("2 AAAA 5 4 60000 60000 Observer", "healthy"), ("'; exit 1; '", "the quorum did not respond in time."),
+  ])
+  func `status checks each KRaft voter`(row: String, says: String) throws {
+    let profile = Machine.plain.replacing("5.3.1", with: "8.3.0").replacing("zookeeper", with: "controller")
+    let machine = try Machine(profile: profile.replacing("data: {owner: 12345}\n", with: ""))
+    try machine.replace(
+      "kafka-metadata-quorum",
+      by: """
+        echo NodeId DirectoryId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status
+        echo 10001 AAAA 9 0 100000 100000 Leader
+        echo '\(row)'
+        """
+    )
+    let run = try machine.run(
+      """
+      \(Machine.mount); printf 'controller Up 3 minutes\\nbroker Up 3 minutes\\n' > /containers
+      ip link set lo up; ip address add 10.1.1.1/32 dev lo; echo NAME=localhost >> /etc/kafka-node/node.env; kafka-node status | sed -n 2p
+      """
+    )
+    #expect(run.output.hasPrefix(says), "\(run.output)")
   }
 
   @Test(
@@ -126,6 +161,19 @@ struct StatusTests {
     try machine.write(functions, to: "/on-node.sh")
     let run = try machine.run("echo; echo 'x \(example.message)' > /logs; echo > /journal; . /on-node.sh; find_causes")
     #expect(run.output.hasPrefix("\n\(example.says)") && run.output.split(separator: "\n").count == 1, "\(run.output)")
+  }
+
+  @Test func `cluster.sh recognizes each fix in a new node's code`() throws {
+    let profile = Machine.securedByParameter.replacing("count: 1, host: kafka.", with: "count: 3, host: 'k{id}.")
+      .replacing("internal}", with: "internal'}\nuser_data_form: bundle")
+    let machine = try Machine(profile: profile)
+    let functions = try String(contentsOfFile: "\(steps)/../../Operations/Commands/OnNode/on-node.sh", encoding: .utf8)
+    try machine.write(functions, to: "/on-node.sh")
+    let markers = try NodeFix.all(of: rendering(profile: "cluster: prod\n" + profile).cluster).map(\.marker)
+    let run = try machine.run(
+      "mv /bundle.sh /etc/kafka-node; . /on-node.sh; list_missing_markers \(markers.joined(separator: " ")) later_fix"
+    )
+    #expect(markers.count == 4 && run.output == "lacks: later_fix\n", "\(run.output)")
   }
 
   @Test(

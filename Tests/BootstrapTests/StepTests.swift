@@ -17,7 +17,7 @@ struct StepTests {
   }
 
   @Test func `passwords are generated once, readable only by root, and passed to Compose`() throws {
-    let run = try Machine(profile: Machine.complete).run(
+    let run = try Machine(profile: Machine.complete.replacing("local-ipv4", with: "host")).run(
       """
       \(Machine.mount); echo APPLICATION_SECRET=mine > /data/.kafka-node; umask 022
       kafka-node secrets; cp /data/.kafka-node /before; kafka-node secrets
@@ -36,6 +36,8 @@ struct StepTests {
       "\(Machine.mount); kafka-node secrets; kafka-node identity; tail -n 1 /etc/kafka-node/.env"
     )
     #expect(run.output == "LOCAL_IPV4=10.0.0.1\n")
+    let again = try machine.run("kafka-node secrets; tail -n 1 /etc/kafka-node/.env")
+    #expect(again.output == run.output, "Compose never sees the file without the address")
     let silent = try machine.run("rm -r /metadata; kafka-node metadata")
     #expect(silent.status != 0)
     #expect(silent.output == "kafka-node: the instance metadata service did not return local-ipv4.\n")
@@ -89,21 +91,17 @@ struct StepTests {
   @Test(arguments: ["broker", "zookeeper"])
   func `retrying the companions starts nothing while a part of Kafka is stopped`(container: String) throws {
     let run = try Machine(profile: Machine.withRegistry).run(
-      "echo \(container) > /stopped; kafka-node services &> /dev/null; echo $?; sed -n 's/.* --quiet-pull //p' /calls"
+      "echo \(container) > /stopped; kafka-node services; grep -c ' up ' /calls"
     )
-    #expect(run.output == "1\n--no-start --no-recreate schema-registry\n")
+    #expect(run.output == "kafka-node: \(container) is not running.\n0\n")
   }
 
-  @Test func `a volume that fills up from empty is checked within three seconds`() throws {
-    let machine = try Machine()
-    try machine.replace("systemd-run", by: #"shift 3; "$@""#)
-    try machine.replace("df", by: "if [ -e /full ]; then echo 100%; else touch /full; echo 1%; fi")
-    try machine.replace("sleep", by: "[ ! -e /done ] && if [ -e /full ]; then echo $1 >> /waited; fi")
-    try machine.replace("findmnt", by: "touch /done")
-    let run = try machine.run(
-      "echo STEPS= >> /etc/kafka-node/node.env; kafka-node service; until [ -e /done ]; do /usr/bin/sleep 0.1; done; cat /waited"
+  @Test func `services applies an edit of the broker, even if no companion depends on it`() throws {
+    let profile = Machine.plain.replacing("[zookeeper, broker]", with: "{zookeeper: , broker: , own: {image: 'own:1'}}")
+    let run = try Machine(profile: profile).run(
+      "kafka-node services > /dev/null; sed -n 's/.* --quiet-pull //p' /calls"
     )
-    #expect(run.output == "3\n")
+    #expect(run.output == "zookeeper broker\n--no-start --no-recreate own\nown\n")
   }
 
   @Test(arguments: ["kafka-node start", "touch /no-compose; kafka-node start", "kafka-node services"])
@@ -113,7 +111,7 @@ struct StepTests {
       """
       timeout() { /usr/bin/timeout 0.3 "${@:2}"; }
       export -f timeout
-      touch /stalled
+      \(Machine.mount); mkdir /data/kafka-data; touch /stalled
       /usr/bin/timeout -s KILL 30 bash -c '\(command) || echo failed' 2>&1 | tail -n 1
       """
     )
@@ -132,13 +130,19 @@ struct StepTests {
   }
 
   @Test(arguments: [
-    ("137", "container broker is not up: Restarting (137) 2 seconds ago. Probably out of memory"), ("1", "Check that"),
+    ("137", "Restarting (137) 2 seconds ago. Probably out of memory"), ("1", "Restarting (1) 2 seconds ago\n"),
   ])
   func `verify reports a broker that runs out of memory`(status: String, advice: String) throws {
     let run = try Machine().run(
       "rm /brokers; echo 'broker Restarting (\(status)) 2 seconds ago' > /containers; kafka-node verify"
     )
-    #expect(run.output.contains("this broker is not registered with the cluster. \(advice)"), "\(run.output)")
+    #expect(run.output.contains("container broker is not up: \(advice)"), "\(run.output)")
+  }
+
+  @Test(arguments: [1, 3]) func `only a broker with peers gets advice about a majority`(count: Int) throws {
+    let machine = try Machine(profile: Machine.plain.replacing("count: 3", with: "count: \(count)"))
+    let run = try machine.run("rm /brokers; echo 'broker Up 2 minutes' > /containers; kafka-node verify")
+    #expect(run.status == 1 && run.output.contains("majority") == (count > 1), "\(run.output)")
   }
 
   @Test func `the retry loop fails when it is killed, so that systemd restarts it`() throws {

@@ -146,7 +146,7 @@ import YAML
   }
 
   @Test func `a template for three brokers needs no S3 bucket, and describes the boot steps`() throws {
-    let services = "\nservices: [controller, broker, schema-registry, rest-proxy, kafka-ui]"
+    let services = "\nservices: [controller, broker, schema-registry]"
     let scratch = try rendered(
       Self.own.replacing("\nservices: [controller, broker]", with: services).replacing("terraform, ", with: "")
     )

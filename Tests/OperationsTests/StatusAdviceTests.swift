@@ -50,6 +50,18 @@ import Testing
     #expect(outcome.status == 1 && outcome.output.contains("\(advice)\n2 kafka-2"), "\(outcome)")
   }
 
+  @Test func `a node that lacks a fix gets a warning, and the cluster is still healthy`() throws {
+    let outcome = try status("add_broker 1 a '1 2 3'; echo 'lacks: wait_if_blank' | tee -a i-1 >> i-3", seen: "1 2 3")
+    #expect(
+      outcome.status == 0 && outcome.output.hasSuffix("healthy\n") && !outcome.output.contains("lacks"),
+      "\(outcome)"
+    )
+    #expect(
+      outcome.errors.hasPrefix("Warning: broker 1, 3 lacks a fix, without which a blank volume can erase"),
+      "\(outcome)"
+    )
+  }
+
   @Test(arguments: [
     ("1 2 3", "add_broker 1 a ''; rm i-1", "Another broker reports that it is up"),
     ("1 2 3", "add_broker 1 a ''; rm i-*", "Kafka may be healthy"),

@@ -32,19 +32,22 @@ struct PlanTests {
   }
 
   @Test(arguments: [
-    ("", "100 GiB of records, kept for 7 days: enough for an average of 177 kB/s across the cluster"),
+    ("", "64 GiB of records, kept for 7 days: enough for an average of 112 kB/s across the cluster"),
     (
       "broker: {log.retention.hours: 12}",
-      "100 GiB of records, kept for 12 hours: enough for an average of 2485 kB/s across the cluster"
+      "64 GiB of records, kept for 12 hours: enough for an average of 1580 kB/s across the cluster"
     ),
     (
       "broker: {log.retention.ms: 60000, log.retention.hours: 12}",
-      "100 GiB of records, kept for 1 minute: enough for an average of 81250 kB/s"
+      "64 GiB of records, kept for 1 minute: enough for an average of 81250 kB/s"
     ),
-    ("broker: {log.retention.minutes: -1}", "100 GiB of records, with no time-based retention"),
+    // 100 GiB, less 8% and then 20%, is 73.6 GiB. Open segments take 1 GiB for each partition, or at most a week of records.
+    ("topics: {a: {partitions: 20}}", "54 GiB of records"), ("topics: {a: {partitions: 500}}", "37 GiB of records"),
+    ("topics: {a: {partitions: 20, config: {segment.bytes: 107374182}}}", "72 GiB of records"),
+    ("broker: {log.retention.minutes: -1}", "74 GiB of records, with no time-based retention"),
     (
       "broker: {default.replication.factor: 2}",
-      "150 GiB of records, kept for 7 days: enough for an average of 266 kB/s"
+      "100 GiB of records, kept for 7 days: enough for an average of 178 kB/s"
     ),
   ])
   func `capacity is calculated from the retention period`(_ more: String, _ capacity: String) throws {
@@ -52,11 +55,11 @@ struct PlanTests {
   }
 
   @Test(arguments: [
-    (100_000, "", "at 100 kB/s: at most 57% full"),
-    (160_000, "", "at 160 kB/s: at most 91% full; volumes of 113 GiB would leave 20% free"),
-    (2_000_000, "", "at 2000 kB/s: full after 14 hours; volumes of 1409 GiB would leave 20% free"),
+    (100_000, "", "at 100 kB/s: at most 73% full"),
+    (130_000, "", "at 130 kB/s: at most 91% full; volumes of 114 GiB would leave 20% free"),
+    (2_000_000, "", "at 2000 kB/s: full after 13 hours; volumes of 1545 GiB would leave 20% free"),
     (
-      2_000_000, "broker: {log.retention.ms: -1}", "at 2000 kB/s: full after 14 hours; there is no time-based retention"
+      2_000_000, "broker: {log.retention.ms: -1}", "at 2000 kB/s: full after 13 hours; there is no time-based retention"
     ),
   ])
   func `a write rate shows how full the volumes get, and when`(_ rate: Int, _ more: String, _ expected: String) throws {
@@ -109,7 +112,7 @@ struct PlanTests {
 
   @Test func `a volume size that EBS does not offer is not recommended`() throws {
     #expect(
-      try plan(rate: 200_000_000).contains("needs 140816 GiB, but the largest gp3 volume has 65536 GiB. Add brokers")
+      try plan(rate: 200_000_000).contains("needs 153075 GiB, but the largest gp3 volume has 65536 GiB. Add brokers")
     )
   }
 

@@ -49,5 +49,5 @@ package func render(
   pipeline.upstream = upstream.map(Pipeline.Document.init)
   pipeline.encoding = encoding
   pipeline.loadState = { _ in earlier }
-  return (pipeline.renderings(by: "0.0.0", into: &diagnostics)?.first, diagnostics)
+  return (pipeline.renderings(by: "99.0.0", into: &diagnostics)?.first, diagnostics)
 }

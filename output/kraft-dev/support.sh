@@ -1,6 +1,5 @@
 #!/bin/bash
-# Records the volume that is about to be formatted, for was_mkfs_interrupted. With `data: {format: never}`, format.sh replaces this
-# file.
+# Records the volume that is about to be formatted, for was_mkfs_interrupted.
 start_mkfs() {
   volume_serial "$1" > "$MKFS_MARKER" || true
   sync
@@ -9,14 +8,17 @@ start_mkfs() {
 # This file holds the volume's serial number while mkfs runs.
 MKFS_MARKER=/etc/kafka-node/formatting
 
-# Variables that are set only in a pipeline or a command substitution need no `local`.
-
-# format_disk runs wipefs first, because the random bytes of a new volume can look like a signature.
-
 # True if this node started mkfs on the volume and did not finish. In that case sb_inprogress (byte 126 of the XFS superblock) is
 # still set.
 was_mkfs_interrupted() {
-  grep -qsx "$(volume_serial "$1" || echo none)" "$MKFS_MARKER" && [ "$(od -An -j126 -N1 -tx1 "$1")" = ' 01' ]
+  local serial
+  serial=$(volume_serial "$1") || return
+  grep -qsx "$serial" "$MKFS_MARKER" && [ "$(read_hex "$1" 126 1)" = 01 ]
+}
+
+# read_hex DISK OFFSET COUNT
+read_hex() {
+  od -An -tx1 -j "$2" -N "$3" "$1" | tr -d ' '
 }
 
 # Prints the disk that has this broker's file system, if there is one.
@@ -24,51 +26,83 @@ find_by_uuid() {
   local disks
   # blkid exits with status 2 if nothing matches.
   disks=$(blkid -c /dev/null -t UUID="${VOLUME_UUID-none}" -o device) || [ $? = 2 ] || exit
-  [[ $disks != *$'\n'* ]] ||
+  if (($(wc -w <<< "$disks") > 1)); then
     fail "several disks have this broker's UUID. Detach the copy and reboot: $(lsblk -dno NAME,SERIAL $disks | xargs)"
+  fi
   echo "$disks"
 }
 
-# Prints the disk that is attached as $DEVICE. Xen instances rename the device, for example from sdf to xvdf. Nitro instances store
-# the name, with or without /dev/, at the start of the last 1,024 bytes of the NVMe controller data. Source: EC2 user guide, "Amazon
-# EBS and NVMe".
+# Prints the disk that is attached as $DEVICE. Xen instances rename the device, for example from sdf to xvdf.
 find_by_name() {
-  readlink -e "${DEVICE/sd/xvd}" || for disk in /dev/nvme*n1; do
-    [[ /dev/$(device_name "$disk") != *"$DEVICE" ]] || echo "$disk"
-  done | grep .
+  local disk
+  if readlink -e "${DEVICE/sd/xvd}"; then
+    return
+  fi
+  for disk in /dev/nvme*n1; do
+    if [ "$(device_name "$disk")" = "${DEVICE#/dev/}" ]; then
+      echo "$disk"
+      return
+    fi
+  done
+  return 1
 }
 
-device_name() { nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 '; }
+# Nitro instances store the name, with or without /dev/, at the start of the last 1,024 bytes of the NVMe controller data (EC2 user
+# guide, "Amazon EBS and NVMe").
+device_name() {
+  nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 ' | cut -d / -f 3
+}
 
 # Prints the device names of all attached volumes.
 device_names() {
-  for disk in /dev/nvme*n1; do device_name "$disk"; echo; done
+  local disk
+  for disk in /dev/nvme*n1; do
+    device_name "$disk"
+  done
   ls /dev/xvd?
 } 2> /dev/null
 
 # Prints an NVMe disk's serial number, which is its volume id without the hyphen (EC2 user guide, "Amazon EBS and NVMe"). The
 # function fails for a Xen disk, which has no serial number.
-volume_serial() { lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'; }
+volume_serial() {
+  lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'
+}
 
 # Fails if an unreadable disk may be this broker's volume. blkid ignores disks with read errors, so the function reads the UUID from
 # each superblock directly. Only NVMe and Xen disks (major numbers 259 and 202) can be EBS volumes.
 check_disks_readable() {
-  lsblk -dnpo NAME -I 259,202 | while read -r disk; do
-    # If the read fails, the pattern is only `*`, which matches any UUID.
-    [[ ${VOLUME_UUID//-/} != $(od -An -j32 -N16 -tx1 "$disk" | tr -d ' ')* ]] ||
+  local disks disk uuid
+  disks=$(lsblk -dnpo NAME -I 259,202)
+  for disk in $disks; do
+    if ! uuid=$(read_hex "$disk" 32 16) || [ "$uuid" = "${VOLUME_UUID//-/}" ]; then
       fail "$disk is unreadable and may be this broker's volume. Repair or detach it."
+    fi
   done
 }
 
 # Prints samples of a disk: the first 8 MiB, the last MiB, and 512 evenly spaced blocks of 16 KiB. Also prints the blocks at 64 and
 # 128 MiB, where Btrfs and ext4 keep backup superblocks. Fails if any read fails.
 read_samples() {
+  local sectors blocks block
   # --getsz counts 512-byte sectors, whatever the disk's own sector size (blockdev(8)).
-  blocks=$(blockdev --getsz "$1") && blocks=$((blocks / 32)) &&
-    dd if="$1" bs=16K count=512 status=none && dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
+  sectors=$(blockdev --getsz "$1") || return
+  blocks=$((sectors / 32))
+  dd if="$1" bs=16K count=512 status=none || return
+  dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
   for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
     dd if="$1" bs=16K skip="$block" count=1 status=none || return
   done
+}
+
+is_volume_mounted() {
+  mountpoint -q "$MOUNT" && [ "$(findmnt -no UUID "$MOUNT")" = "${VOLUME_UUID-none}" ]
+}
+
+# After an I/O error, XFS stays mounted but rejects every operation.
+check_file_system() {
+  if findmnt "$MOUNT" > /dev/null && ! ls "$MOUNT" > /dev/null; then
+    fail "the file system at $MOUNT has failed. Reboot."
+  fi
 }
 
 # Creates the mount point and makes it immutable, so that nothing is written to the root disk while the volume is missing. Fails if
@@ -79,141 +113,228 @@ lock_mount_point() {
   chattr +i "$MOUNT" || true
 }
 
+RUN=/run/kafka-node
 # This directory has a file for each step that has started. The file holds the step's state: `running`, `done`, `failed: ERROR` or
 # `optional: ERROR`. The last state means that one of the OPTIONAL_STEPS failed, which does not affect Kafka.
-STATES=/run/kafka-node/steps
-round=0
+STATES=$RUN/steps
 
-# Runs the steps in order, and stops if a required step fails. Until the broker is up, each retry starts from the first step,
-# because a volume may have been attached or detached in the meantime.
+# Implements kafka-node-boot.service: repeats the steps until all are done.
+boot_until_done() {
+  # Flush the files that cloud-init wrote, so that they survive a power loss.
+  sync
+  systemctl --no-block start kafka-room
+  # Only the holder of this lock runs the steps. If `kafka-node boot` has it, wait, and continue where that ends.
+  exec 9> $RUN/runner.lock
+  if flock -n 9; then
+    rm -rf $STATES
+  else
+    flock 9
+  fi
+  # systemd counts SIGTERM as a successful exit, and would not restart the loop (systemd.service(5), Restart=).
+  trap 'exit 1' TERM
+  until run_steps; do
+    sleep 30
+    # The git server may be blocked for good, so try that less often.
+    if grep -qs ^optional $STATES/checkout; then
+      sleep 90
+    fi
+  done
+}
+
+# Implements `kafka-node boot`: takes over from the service for one attempt.
+boot_once() {
+  systemctl stop kafka-node-boot
+  exec 9> $RUN/runner.lock
+  flock 9
+  systemctl start kafka-node kafka-node-boot
+  rm -rf $STATES
+  run_steps
+}
+
+# Runs the steps in order, and stops if a required step fails.
 run_steps() {
   local step status=0
   mkdir -p $STATES
   for step in $STEPS; do
     # Reload the settings, because the step `claim` can change them, including the list of steps.
     . /etc/kafka-node/node.env
-    if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
-    # The git server may be blocked for good, so try the last step only in rounds 1, 2, 4, 8 and so on.
-    if [ "$step" = checkout ] && is_done verify && ((++round & (round - 1))); then return 1; fi
-    if run_step "$step"; then continue; fi
-    status=1
-    has_word "${OPTIONAL_STEPS-}" "$step" || break
+    if is_pending "$step" && ! run_step "$step"; then
+      status=1
+      is_optional "$step" || break
+    fi
   done
   return $status
 }
 
-is_done() { grep -qsx 'done' "$STATES/$1"; }
+# Until Kafka has started, each attempt repeats all steps, because a volume may have been attached or detached in the meantime.
+# After that, only unfinished steps are repeated, so that a container that an operator stops stays stopped.
+is_pending() {
+  has_word "$STEPS" "$1" && ! { is_done start && is_done "$1"; }
+}
 
-# Runs a step in its own process, so that `set -e` applies. If the step fails, its last line of output is saved as the error
-# message.
+is_done() {
+  grep -qsx 'done' "$STATES/$1"
+}
+
+is_optional() {
+  has_word "${OPTIONAL_STEPS-}" "$1"
+}
+
+# Runs a step in its own process, so that `set -e` applies. If the step fails, its last line of output is its error message, which
+# stays in the state file while the step is retried.
 run_step() {
   local state=failed error file=$STATES/$1
-  # While a failed step is retried, keep its previous error in the state file instead of writing `running`.
-  grep -qs : "$file" || echo running > "$file"
-  if "$0" "$1" 2>&1 | tee "$file.log"; then
+  if [ ! -e "$file" ]; then
+    echo running > "$file"
+  fi
+  if IN_RUNNER=yes "$0" "$1" 2>&1 | tee "$file.log"; then
     echo 'done' > "$file"
     return
   fi
   error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
-  if has_word "${OPTIONAL_STEPS-}" "$1"; then state=optional; fi
+  if is_optional "$1"; then
+    state=optional
+  fi
   echo "$state: $error" > "$file"
-  echo "kafka-node: step $1 failed: $error" >&2
+  log "step $1 failed: $error"
   return 1
 }
 
 # Prints STEP:STATE for each step that has started.
-list_steps() { (cd $STATES && grep -H . $STEPS) 2> /dev/null || true; }
+list_steps() {
+  local step
+  for step in $STEPS; do
+    if [ -e "$STATES/$step" ]; then
+      echo "$step:$(< "$STATES/$step")"
+    fi
+  done
+}
 
 export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
 
-fail() {
+log() {
   echo "kafka-node: $*" >&2
+}
+
+fail() {
+  log "$@"
   exit 1
 }
 
 # has_word LIST WORD: succeeds if the space-separated LIST contains WORD.
-has_word() { [[ " $1 " = *" $2 "* ]]; }
+has_word() {
+  [[ " $1 " = *" $2 "* ]]
+}
 
-# True if a function exists. A node has only the functions that its cluster needs.
-is_defined() { declare -F "$1" > /dev/null; }
+is_installed() {
+  type "$@" &> /dev/null
+}
+
+# A node has only the functions that its cluster needs.
+is_defined() {
+  declare -F "$1" > /dev/null
+}
 
 main() {
-  local lock=/run/kafka-node
   [ $EUID = 0 ] || fail "run this with sudo."
-  install -dm 700 $lock
+  install -dm 700 $RUN
   case ${1-} in
-    boot)
-      systemctl start kafka-node
-      rm -rf $STATES
-      run_steps
-      ;;
-    service)
-      # Flush the files that cloud-init wrote, so that they survive a power loss.
-      sync
-      # Run `room` every 30 seconds, or within 3 if the volume is full: a crashed broker needs longer to start again.
-      # The loop has its own systemd scope, so it continues after this unit stops. The fixed name prevents a second loop.
-      # On Amazon Linux 2, systemd 219 has no `-u` (its run.c).
-      systemd-run --scope --unit kafka-room \
-        bash -c "while sleep 3; do for _ in {1..9}; do df $MOUNT | grep -q 100% || sleep 3; done; $0 room; done" &> /dev/null &
-      rm -rf $STATES
-      # systemd counts SIGTERM as a successful exit, and would not restart the loop (systemd.service(5), Restart=).
-      trap 'exit 1' TERM
-      until run_steps; do sleep 30; done
-      ;;
-    stop)
-      systemctl stop kafka-node
-      compose stop
-      echo "Stopped until the next reboot. To start: sudo kafka-node boot"
-      ;;
+    boot) boot_once ;;
+    service) boot_until_done ;;
+    stop) stop_node ;;
     status) show_status "${2-}" ;;
     tool) run_tool "${@:2}" ;;
-    compose | check_volume | stop_containers) "$@" ;;
-    *)
-      if ! is_defined "step_${1-}"; then
-        echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
-        exit 64
-      fi
-      # Take a lock, so that the service and an operator can't run boot steps at the same time. LOCKED lets one step call another.
-      # `checkout` has its own lock, because it can wait for minutes.
-      if [ "$1" = checkout ]; then lock=/opt; fi
-      if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock $lock "$0" "$@"; fi
-      echo "kafka-node: $1"
-      "step_$1" "${@:2}"
-      ;;
+    compose | check_volume | stop_containers | stop_at_shutdown | watch_volume) "$@" ;;
+    *) call_step "$@" ;;
   esac
 }
 
-# Prints the ids of the brokers in the cluster. Succeeds if the local broker is among them.
+call_step() {
+  if ! is_defined "step_${1-}"; then
+    echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
+    exit 64
+  fi
+  # The runner and an operator take turns at a step, except at those that can hang in an image pull.
+  if ! has_word 'start services' "$1"; then
+    exec 8> "$RUN/$1.lock"
+    flock 8
+  fi
+  echo "kafka-node: $1"
+  "step_$1" "${@:2}"
+}
+
+# Implements `kafka-node stop`. The unit is inactive if an operator has started the containers by hand.
+stop_node() {
+  systemctl stop kafka-node
+  stop_containers
+  echo "Stopped until the next reboot. To start: sudo kafka-node boot"
+}
+
+# Implements kafka-room.service. Three seconds is less than a crashed broker needs to start again. Each check is a new process,
+# because the steps `claim` and `bundle` add settings and functions.
+watch_volume() {
+  while sleep 3; do
+    "$0" room > /dev/null || true
+  done
+}
+
+# Prints the ids of the brokers that respond. Succeeds if the local broker is among them.
 list_brokers() {
-  tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-    sed -En '/-> ERROR/!s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
+  local ids
+  ids=$(tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
+    sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
+  echo "$ids"
+  [[ " $ids " = *" ${BROKER_ID:-none} "* ]]
 }
 
 # Reads `kafka-topics --describe`, and reports how many partitions have no leader or a replica that is not in sync.
 count_under_replicated() {
   awk -F'\t' '
-    /Partition: / { all++; lagging += !/Leader: [0-9]/ || split(substr($6, 6), ids, ",") < split($5, ids, ",") }
+    /Partition: / {
+      all++
+      replicas = split($5, ids, ",")
+      in_sync = split(substr($6, 6), ids, ",")
+      if ($4 !~ /Leader: [0-9]/ || in_sync < replicas) lagging++
+    }
     END { if (lagging) print lagging " of " all " partitions are under-replicated" }'
 }
 
-topics() { tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"; }
-
-# Runs a command in the broker's container, without the broker's Java options.
-tool() {
-  local tty=''
-  docker_runs
-  # Allocate a terminal for interactive use, so that Ctrl-C reaches the command.
-  if [ -t 0 ] && [ -t 1 ]; then tty=-t; fi
-  docker exec -i $tty broker sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
+topics() {
+  tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"
 }
 
-# Fails if Docker is not running. Without this check, Docker commands would hang while the data volume is missing.
-docker_runs() { systemctl -q is-active docker || fail "Docker is not running."; }
+# Runs a command without the broker's Java options. It runs in the broker's container, unless IN_CONTAINER names another way.
+tool() {
+  local tty=''
+  require_docker
+  # Allocate a terminal for interactive use, so that Ctrl-C reaches the command.
+  if [ -t 0 ] && [ -t 1 ]; then
+    tty=-t
+  fi
+  # shellcheck disable=SC2016  # the container's shell expands them
+  ${IN_CONTAINER-docker exec -i $tty broker} sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
+}
+
+is_docker_active() {
+  systemctl -q is-active docker
+}
+
+# Without this check, Docker commands would hang while the data volume is missing.
+require_docker() {
+  is_docker_active || fail "Docker is not running."
+}
+
+# Reports a lost quorum, and voters that have not caught up for 15 seconds. Kafka lists a dead voter as a
+# follower. The last two columns are LastCaughtUpTimestamp and Status, and the leader's time in the first row is the current time.
+check_quorum() {
+  tool timeout 30 kafka-metadata-quorum --bootstrap-server $BOOTSTRAP describe --replication 2> /dev/null | awk '
+    $NF == "Leader" { now = $(NF - 1) }
+    $NF == "Follower" && now - $(NF - 1) > 15000 { print "controller " $1 " is not in a quorum" }' ||
+    echo "the quorum did not respond in time"
+}
 
 start_docker() {
   local name plugins=/usr/local/lib/docker/cli-plugins
-  # See step_room.
-  ! df "$MOUNT" | grep -q 100% || fail "$MOUNT is full. Enlarge the volume."
   # Raise the limit on memory maps, because Kafka maps two index files for each log segment.
   sysctl -qw vm.max_map_count=1048576 || true
   systemctl enable --now docker
@@ -227,187 +348,503 @@ start_docker() {
 }
 
 # Since Compose 2.40.2, building with Bake needs Buildx 0.17, which Amazon Linux 2023 and Debian 13 lack (amazon-linux-2023#1032).
-compose() { docker_runs && COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"; }
+compose() {
+  require_docker
+  COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"
+}
 
 # Docker waits forever for a stalled download, so end it. The step is then retried.
-compose_up() { timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@"; }
+compose_up() {
+  timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@"
+}
 
-# write_immutable FILE [DIRECTORY]: writes a file of the checkout. Unless the containers run from the compose file there, its .env
-# makes Compose use the original, with the same project and variables (Compose manual, "Pre-defined environment variables"). So an
-# edit or an override file would have no effect, and `git checkout` could bring back a file without the data volume.
+# Starts nothing. Without --no-recreate, this would leave an edited broker stopped.
+pull_images() {
+  compose_up --no-start --no-recreate "$@"
+}
+
+is_running() {
+  is_docker_active && [ "$(docker ps -q -f "name=^$1$")" ]
+}
+
+# once NAME COMMAND...: the runner does not repeat the command after it has succeeded, so that it restarts nothing that an operator
+# has stopped since. An operator's own `kafka-node STEP` does.
+once() {
+  local marker=$STATES/$1.once
+  if [ -z "${IN_RUNNER-}" ]; then
+    "${@:2}"
+  elif [ ! -e "$marker" ]; then
+    "${@:2}" && touch "$marker"
+  fi
+}
+
+# write_immutable FILE [DIRECTORY]: an edit or an override file in the checkout would have no effect, and `git checkout` could bring
+# back a file without the data volume.
 write_immutable() {
   chattr -f -i "$@" || true
   cat > "$1"
   chattr +i "$@" || true
 }
 
-# Runs when kafka-node.service stops. EC2 gives an instance about three minutes to shut down (awslabs/amazon-eks-ami#2390). During a
-# shutdown, the broker stops first and gets 120 seconds. The remaining time is for stopping the other containers and flushing the
-# volume.
+# Runs when kafka-room.service stops. That unit is always active, however Kafka was started. EC2 gives an instance about three
+# minutes to shut down (awslabs/amazon-eks-ami#2390), of which the broker gets two. The rest is for the other containers.
+stop_at_shutdown() {
+  if [ "$(systemctl is-system-running)" = stopping ]; then
+    if is_docker_active; then
+      docker stop -t 120 broker || true
+    fi
+    stop_containers
+  fi
+}
+
+# Runs when kafka-node.service stops.
 stop_containers() {
-  docker_runs
-  [ "$(systemctl is-system-running)" != stopping ] || docker stop -t 120 broker || true
+  rm -f $STOPPED_FOR_SPACE
+  is_docker_active || stop_broker_process
   compose stop
 }
 
-# Runs before Docker starts. Fails if both the data volume and a copy of it are attached, because the wrong one may be mounted.
-# Skips the check while containers are running (each has a containerd-shim process). claim.sh has its own version.
-check_volume() { pgrep containerd-shim || find_by_uuid; }
+# Containers outlive Docker's daemon (`live-restore`). The broker is the Java process that has its data directory mounted.
+stop_broker_process() {
+  local pid
+  for pid in $(pgrep java); do
+    if [ "/proc/$pid/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]; then
+      kill "$pid"
+      timeout 120 tail --pid="$pid" -f /dev/null
+    fi
+  done
+}
+
+# Runs before Docker starts. After a power loss, Docker restarts the containers before any boot step has run.
+check_volume() {
+  # This fails if a copy of the data volume is attached, because the wrong one may be mounted. That is too late if containers are
+  # running, each of which has a containerd-shim process.
+  pgrep containerd-shim || find_by_uuid
+  if is_volume_mounted; then
+    has_free_space || fail "$FULL_MESSAGE"
+  fi
+}
 
 # Installs Docker and the tools that the steps need, unless the machine image has them.
 step_packages() {
-  if type apt-get &> /dev/null; then
+  if is_installed apt-get; then
     # Completes an installation that a power loss interrupted.
     dpkg --configure -a || true
-    if type docker dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
+    if is_installed docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+      return
+    fi
     timeout 5m apt-get -qq update
     # apt also fails if it can't configure one of the profile's packages.
-    apt-get -qyf install curl git nvme-cli xfsprogs || type git mkfs.xfs nvme
-    type dockerd &> /dev/null || apt-get -qy install docker.io
+    apt-get -qyf install curl git nvme-cli xfsprogs || is_installed git mkfs.xfs nvme
+    is_installed dockerd || apt-get -qy install docker.io
     # Since Debian 13 the client is a separate package, which docker.io only recommends.
-    type docker &> /dev/null || apt-get -qy install docker-cli
-  elif ! type cmp dockerd git mkfs.xfs nvme &> /dev/null; then
+    is_installed docker || apt-get -qy install docker-cli
+  elif ! is_installed cmp dockerd git mkfs.xfs nvme; then
     yum_install diffutils docker git nvme-cli xfsprogs
   fi
 }
 
 # By default, Amazon Linux 2023 waits 12 minutes for an unreachable repository, skips it, and reports the packages as unknown. With
 # these options, dnf reports the repository's URL and the network error after about two minutes.
-yum_install() { yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"; }
+yum_install() {
+  yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"
+}
+
+# Formats the data volume if it is unused.
+step_disk() {
+  local disk
+  disk=$(find_by_uuid)
+  if [ -z "$disk" ]; then
+    check_disks_readable
+    disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
+    is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+    format_disk "$disk"
+  elif was_mkfs_interrupted "$disk"; then
+    format_disk "$disk"
+  fi
+  rm -f "$MKFS_MARKER"
+  sync
+}
+
+# An unused EBS sector is all zeros, or random if encrypted.
+is_unused() {
+  local count
+  count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable."
+  [ "$count" = 0 ]
+}
+
+# od prints each sector as one line of 8-byte words. Random sectors have no word of zeros, and no 8 words of ASCII in a row.
+list_used_sectors() {
+  local all_zeros='^[ 0]*$' zero_word=' 0{16}' ascii_word=' ([0-7].){8}'
+  od -An -v -tx8 -w512 | sed -En "/$all_zeros/d; /$zero_word|($ascii_word){8}/p"
+}
+
+format_disk() {
+  start_mkfs "$1"
+  # Random bytes can look like a signature.
+  wipefs -a "$1"
+  make_file_system "$1"
+  udevadm trigger --settle --name-match="$1"
+}
+
+# Mounts the data volume.
+step_mount() {
+  check_file_system
+  mountpoint -q "$MOUNT" || lock_mount_point
+  add_to_fstab
+  mountpoint -q "$MOUNT" || mount "$MOUNT"
+  is_volume_mounted || fail "another disk is mounted at $MOUNT. Unmount it."
+}
+
+# replace_fstab LINE: replaces the entry for the mount point in one rename, and keeps the original file.
+replace_fstab() {
+  [ -e /etc/fstab.orig ] || cp /etc/fstab /etc/fstab.orig
+  awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > /etc/fstab.new
+  echo "$1" >> /etc/fstab.new
+  sync
+  mv /etc/fstab.new /etc/fstab
+  systemctl daemon-reload
+}
+
+# Creates the data directories.
+step_directories() {
+  local name
+  for name in $DATA_DIRECTORIES; do
+    mkdir -p "$MOUNT/$name"
+    [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || set_owner "$MOUNT/$name"
+  done
+}
 
 # Generates passwords once and keeps them on the volume, readable only by root. Compose reads them from .env.
 step_secrets() {
-  local name file=$MOUNT/.kafka-node copy=${COMPOSE_FILE%/*}/.env
+  local name file=$MOUNT/.kafka-node
   umask 077
   touch "$file"
   for name in $SECRETS; do
     grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
   done
   sync "$file"
-  # Copy the file only if it has changed, so that a reboot works even if the root volume is full.
-  cmp -s "$file" "$copy" || cp "$file" "$copy"
+  # If there is a step `metadata`, it writes the file.
+  has_word "$STEPS" metadata || write_env ''
 }
 
-# Waits until the broker is registered with the cluster.
+# write_env MORE_LINES: writes Compose's variables in one rename, so that Compose never sees only some of them.
+write_env() {
+  local text file=${COMPOSE_FILE%/*}/.env
+  text=$(cat "$MOUNT/.kafka-node" && echo "$1")
+  # Leave an unchanged file alone, so that a reboot works even if the root volume is full.
+  if ! echo "$text" | cmp -s "$file"; then
+    umask 077
+    echo "$text" > "$file.new"
+    mv "$file.new" "$file"
+  fi
+}
+
+# Starts the broker, unless that could lose records.
+step_start() {
+  has_free_space || fail "$FULL_MESSAGE"
+  start_docker
+  compose_up $BROKER_SERVICES
+}
+
+# Waits until the broker responds as a member of the cluster.
 step_verify() {
   until list_brokers; do
-    ((SECONDS < 90)) || fail "this broker is not registered with the cluster." \
-      "$(check_container broker | grep memory || echo Check that a majority of the quorum is up.)"
+    if ((SECONDS >= 90)); then
+      fail "this broker did not respond in time." ${PEERS+Check that a majority of the quorum is up.} "$(check_container broker)"
+    fi
     sleep 5
   done
 }
 
-# Starts the companion services.
+# Starts the companion services. If you run this step, it also applies an edit of the broker.
 step_services() {
-  local name text problems=''
-  text=$(compose config --services)
+  local names name output problems=''
+  require_kafka
+  if [ -z "${IN_RUNNER-}" ]; then
+    compose_up $BROKER_SERVICES
+  fi
+  names=$(compose config --services)
   # Start the services one at a time, so that an image that can't be pulled does not block the other services.
-  for name in $text; do
-    ! has_word "$BROKER_SERVICES" "$name" || continue
-    # Compose also starts what a service depends on. So pull first, and continue only if nobody has stopped Kafka: `docker top`
-    # fails for a stopped container. Without --no-recreate, the pull would leave an edited broker stopped.
-    text=$({ compose_up --no-start --no-recreate "$name" && xargs -n 1 docker top <<< $BROKER_SERVICES > /dev/null &&
-      compose_up "$name"; } 2>&1) || problems+=" $name (${text##*$'\n'})"
-    echo "$text"
+  for name in $names; do
+    if has_word "$BROKER_SERVICES" "$name"; then
+      continue
+    fi
+    output=$(once "$name" start_companion "$name" 2>&1) || problems+=" $name (${output##*$'\n'})"
+    echo "$output"
   done
   [ -z "$problems" ] || fail "could not start$problems"
 }
 
-# Grows XFS to fill an enlarged volume, and reserves 5% of the volume in a file. If the volume fills up, an operator stops the
-# producers and deletes that file, so that the broker can start and delete old records.
-step_room() {
-  [ "$(findmnt -no UUID "$MOUNT")" = "${VOLUME_UUID-none}" ] || return 0
-  xfs_growfs "$MOUNT" > /dev/null || true
-  # df counts the space that XFS has preallocated for open segments, and would give back when it runs out (xfs_spaceman(8)).
-  ! df "$MOUNT" | grep -q 100% || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
-  if df "$MOUNT" | grep -q 100%; then
-    # Docker must not restart Kafka on a full volume. Kafka 4 empties a segment, even of its metadata log, if a write fails during
-    # recovery (LogLoader.recoverLog). The step `start` then waits for free space. df rounds up, so 100% means more than 99%.
-    # If a container is already stopped, this kills the others and fails, so the next line does not undo an operator's `stop`.
-    docker kill $BROKER_SERVICES
-    systemctl restart kafka-node-boot
-  elif ! df "$MOUNT" | grep -qE '(9.|8[5-9])%'; then
-    fallocate -l $(($(stat -fc %b*%S/20 "$MOUNT"))) "$MOUNT/reserve"
+# Compose also starts what a service depends on, and somebody may stop Kafka during the pull.
+start_companion() {
+  pull_images "$1" || return
+  require_kafka
+  compose_up "$1"
+}
+
+require_kafka() {
+  local name
+  for name in $BROKER_SERVICES; do
+    is_running "$name" || fail "$name is not running."
+  done
+}
+
+# Checks out cp-all-in-one and installs our compose file.
+step_checkout() {
+  local repo=/opt/kafka-node
+  if [ ! -e $repo ]; then
+    rm -rf $repo.new
+    git init -q $repo.new
+    cd $repo.new
+    check_out_commit || fail "git fetch failed."
+    sync
+    mv $repo.new $repo
+  fi
+  cd "$repo/$DIRECTORY"
+  write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
+  # Compose then uses the original here too, with the same project and variables.
+  if [ ! "$COMPOSE_FILE" -ef docker-compose.yml ]; then
+    write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
   fi
 }
 
-# Prints the node's status, and succeeds if no problem is found.
-show_status() {
-  local brokers up=true problems text steps
-  brokers=$(list_brokers) || up=false
-  problems=$(find_problems 2>&1) || true
-  text=$(describe_node 2>&1) || true
-  if [ "$1" = --json ]; then
-    text=$(to_json 's/.*/"&"/' <<< "$text")
-    steps=$(list_steps | to_json 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/')
-    text="{\"up\": $up, \"sees\": [${brokers// /, }], \"steps\": {$steps}, \"text\": [$text]}"
+# This file exists from the time that the data volume is full until it has free space again. It lists the containers to start then.
+STOPPED_FOR_SPACE=$RUN/stopped-for-space
+FULL_MESSAGE="$MOUNT is full. Enlarge the volume. Or stop the producers, delete $MOUNT/reserve, and shorten the retention."
+
+# Grows XFS to fill an enlarged volume, keeps the reserve, and stops Kafka before the volume is full. Docker would restart it there,
+# and Kafka 4 empties a segment if a write fails during recovery (LogLoader.recoverLog).
+step_room() {
+  is_volume_mounted || return 0
+  xfs_growfs "$MOUNT" || true
+  # df counts the space that XFS has preallocated for open segments, and would give back when it runs out (xfs_spaceman(8)).
+  has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
+  if has_free_space; then
+    restart_stopped
+  elif (($(measure avail "$MOUNT") >= 8)); then
+    # ZooKeeper and controllers write little, so the quorum stays up while 8 MiB are left.
+    stop_for_space TERM broker
+  else
+    stop_for_space KILL $BROKER_SERVICES
   fi
-  echo "$text"
+  if (($(measure pcent "$MOUNT") < 85)); then
+    fallocate -l $(($(measure size "$MOUNT") / 20))M "$MOUNT/reserve"
+  fi
+}
+
+# measure FIELD PATH: prints a column of df as a number, in percent or MiB.
+measure() {
+  df -m --output="$1" "$2" | tail -n 1 | tr -dc 0-9
+}
+
+# The volume is full above 98%, and stays so until it is down to 96%. Deleting the reserve of 5% gets it there.
+has_free_space() {
+  local limit=98
+  if [ -e $STOPPED_FOR_SPACE ]; then
+    limit=96
+  fi
+  (($(measure pcent "$MOUNT") <= limit))
+}
+
+# stop_for_space SIGNAL CONTAINER...: `docker kill` returns at once, unlike `docker stop`, and also prevents a restart by Docker.
+stop_for_space() {
+  local name
+  touch $STOPPED_FOR_SPACE
+  for name in "${@:2}"; do
+    if is_running "$name"; then
+      log "stopping $name: $FULL_MESSAGE"
+      echo "$name" >> $STOPPED_FOR_SPACE
+      docker kill -s "$1" "$name"
+    fi
+  done
+}
+
+# Uses `restart`, because a broker may still be shutting down.
+restart_stopped() {
+  local name
+  for name in $BROKER_SERVICES; do
+    if grep -qsx "$name" $STOPPED_FOR_SPACE; then
+      log "starting $name: $MOUNT has free space."
+      docker restart "$name"
+    fi
+  done
+  rm -f $STOPPED_FOR_SPACE
+}
+
+# show_status [--json]: prints the node's status, and succeeds if no problem is found.
+show_status() {
+  local brokers is_up=true problems text
+  brokers=$(list_brokers) || is_up=false
+  problems=$(find_problems $is_up 2>&1) || true
+  text=$(describe_node "$brokers" "$problems" 2>&1) || true
+  if [ "$1" = --json ]; then
+    print_json $is_up "$brokers" "$text"
+  else
+    echo "$text"
+  fi
   [ -z "$problems" ]
 }
 
-# to_json EXPRESSION: escapes each line, applies the sed expression to it, and joins the lines with commas.
-to_json() { sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g' | sed -E "$1" | paste -sd ,; }
+# print_json IS_UP BROKERS TEXT
+print_json() {
+  local steps text
+  steps=$(list_steps | escape_json | sed -E 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/' | paste -sd ,)
+  text=$(echo "$3" | escape_json | sed 's/.*/"&"/' | paste -sd ,)
+  echo "{\"up\": $1, \"sees\": [${2// /, }], \"steps\": {$steps}, \"text\": [$text]}"
+}
 
+escape_json() {
+  sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g'
+}
+
+# describe_node BROKERS PROBLEMS
 describe_node() {
-  echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${brokers:-none}"
-  echo "${problems:-healthy}"
-  if is_defined describe_certificates; then describe_certificates; fi
+  echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${1:-none}"
+  echo "${2:-healthy}"
   df -h / "$MOUNT"
   list_steps
-  (docker_runs 2> /dev/null; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
+  if is_docker_active; then
+    docker ps -a
+    docker logs -n 99 broker 2>&1 | grep -v $'^\tat ' | tail -n 9
+  fi
   journalctl -b -t kafka-node -n 20
 }
 
-# Runs in a subshell, so its variables need no `local`.
+# find_problems IS_UP: prints a line for each problem.
 find_problems() {
+  local name
   list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
-  for name in / "$MOUNT"; do
-    # Docker waits for the data volume, and with `identity: volume` the node has no host name until then.
-    mountpoint -q "$name" || { echo "$name is not mounted yet." && return; }
-    ! df "$name" | grep -qE '(9.|100)%' || echo "$name is full. Enlarge the volume."
+  if (($(measure pcent /) >= 90)); then
+    echo "/ is full. Enlarge the volume."
+  fi
+  check_file_system
+  # Docker waits for the data volume, and with `identity: volume` the node has no host name until then.
+  if ! mountpoint -q "$MOUNT"; then
+    echo "$MOUNT is not mounted yet."
+    return
+  fi
+  if (($(measure pcent "$MOUNT") >= 90)); then
+    echo "$FULL_MESSAGE"
+  fi
+  require_docker
+  check_host_name
+  sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do
+    check_container "$name"
   done
-  docker_runs
-  if is_defined check_certificates; then check_certificates; fi
-  # Check that the host name resolves to this instance, not to the previous one. Skip public addresses, which do not appear on the
-  # instance's network interfaces. NAME is unset if clients connect by address.
-  read -r address _ < <(getent ahostsv4 "${NAME-localhost}") || true
-  [[ ! ${address:-10.} =~ ^(10|172|192)[.] || $(ip -o address) = *" $address/"* ]] ||
-    echo "$NAME resolves to ${address:-nothing}, not this instance."
-  sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do check_container "$name"; done
-  $up || { echo "this broker is not registered with the cluster." && return; }
-  { topics --describe | count_under_replicated || echo "partitions are unknown"; } |
-    sed 's/$/. Do not restart or replace a running broker./'
+  if [ "$1" = false ]; then
+    # The probe can't tell a broker that has not registered from one that is busy.
+    echo "this broker did not respond in time."
+    return
+  fi
+  {
+    check_quorum
+    topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown"
+  } | sed 's/$/. Do not restart or replace a running broker./'
 }
 
-# A container is healthy if it is running and Docker has not restarted it in the last minute. A one-time job is healthy once it has
-# succeeded.
+# Reports a host name that resolves to nothing, or to the previous instance. A public address does not appear on the instance's
+# network interfaces. NAME is unset if clients connect by address.
+check_host_name() {
+  local address
+  read -r address _ < <(getent ahostsv4 "${NAME-localhost}") || true
+  case $address in
+    '' | 10.* | 172.* | 192.*)
+      [[ $(ip -o address) = *" $address/"* ]] || echo "$NAME resolves to ${address:-nothing}, not this instance."
+      ;;
+  esac
+}
+
 check_container() {
   local status
   status=$(docker ps -a -f "name=^$1$" --format '{{.Status}}')
-  case "$status $(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)" in
-    *Paused* | Up*second*' '[1-9]*) ;;
-    # Status 137 is SIGKILL. Docker doesn't restart a container that it has killed itself, so the kernel probably did.
-    'Restarting (137)'*) status+='. Probably out of memory: use a smaller heap or a larger instance.type.' ;;
-    Up* | 'Exited (0)'*no | 'Exited (0)'*on-failure) return ;;
-  esac
+  if is_healthy "$1" "$status"; then
+    return
+  fi
+  # Status 137 is SIGKILL. Docker doesn't restart a container that it has killed itself, so the kernel probably did.
+  if [[ $status = 'Restarting (137)'* ]]; then
+    status+='. Probably out of memory: use a smaller heap or a larger instance.type.'
+  fi
   echo "container $1 is not up: ${status:-missing}"
+}
+
+# is_healthy CONTAINER STATUS
+is_healthy() {
+  local restarts policy
+  read -r restarts policy < <(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)
+  case $2 in
+    *Paused* | *unhealthy*) false ;;
+    # Up for less than a minute, which is fine unless Docker has restarted it.
+    Up*second*) [ "$restarts" = 0 ] ;;
+    Up*) true ;;
+    # A one-time job that has succeeded.
+    'Exited (0)'*) has_word 'no on-failure' "$policy" ;;
+    *) false ;;
+  esac
 }
 
 # Implements `kafka-node tool NAME ...`. It adds the broker's address and the client settings to the tool's arguments, unless the
 # arguments already name a server.
 run_tool() {
-  local servers=--bootstrap-server words=1
+  local option=--bootstrap-server words=1
   case ${1-} in
     kafka-acls | kafka-broker-* | kafka-configs | kafka-*-groups | kafka-*-records | kafka-features | kafka-log-dirs) ;;
     kafka-*-quorum | kafka-*-partitions | kafka-topics | kafka-console-consumer | kafka-leader-election) ;;
-    kafka-console-producer) servers=${PRODUCER_OPTION-$servers} ;;
+    kafka-console-producer) option=${PRODUCER_OPTION-$option} ;;
     # kafka-cluster expects its subcommand before any options.
     kafka-cluster) words=2 ;;
-    *) servers='' ;;
+    *) option='' ;;
   esac
-  if [ "$servers" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
-    set -- "${@:1:words}" $servers $BOOTSTRAP "${@:words + 1}"
+  if [ "$option" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
+    set -- "${@:1:words}" $option $BOOTSTRAP "${@:words + 1}"
   fi
   tool "$@"
+}
+
+# Installs and starts the units. cloud-init runs this once.
+step_units() {
+  install -Dm 644 /dev/stdin /etc/systemd/system/kafka-node.service << 'EOF'
+[Unit]
+After=docker.service
+Wants=kafka-node-boot.service
+[Service]
+RemainAfterExit=yes
+ExecStop=-/usr/sbin/kafka-node stop_containers
+TimeoutStopSec=10min
+[Install]
+WantedBy=multi-user.target
+EOF
+  install -Dm 644 /dev/stdin /etc/systemd/system/kafka-node-boot.service << 'EOF'
+[Unit]
+After=kafka-node.service
+PartOf=kafka-node.service
+[Service]
+ExecStart=/usr/sbin/kafka-node service
+RemainAfterExit=yes
+Restart=on-failure
+IgnoreSIGPIPE=no
+StandardOutput=journal+console
+EOF
+  install -Dm 644 /dev/stdin /etc/systemd/system/docker.service.d/kafka-node.conf << 'EOF'
+[Unit]
+RequiresMountsFor=/data
+[Service]
+ExecStartPre=/usr/sbin/kafka-node check_volume
+EOF
+  install -Dm 644 /dev/stdin /etc/docker/daemon.json << 'EOF'
+{"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+EOF
+  install -Dm 644 /dev/stdin /etc/systemd/system/kafka-room.service << 'EOF'
+[Unit]
+After=docker.service
+[Service]
+ExecStart=/usr/sbin/kafka-node watch_volume
+ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+TimeoutStopSec=10min
+Restart=always
+StandardOutput=journal+console
+EOF
+  systemctl enable kafka-node || true
+  systemctl try-restart docker || true
+  systemctl start kafka-node || true
 }

@@ -1,13 +1,19 @@
 #!/bin/bash
 # Creates the users and ACLs that are missing in Kafka. The file .users-made caches the ones that are known to exist, one per line.
 step_users() {
-  local step
   case ${1-} in
-    --remove) step_remove-users; return ;;
-    --password) step_new-password "${2-}"; return ;;
+    --remove) step_remove-users ;;
+    --password) step_new-password "${2-}" ;;
+    *) create_missing_users ;;
   esac
+}
+
+create_missing_users() {
+  local step
   for step in $STEPS; do
-    if [[ $step = passwords || $step = user-certificates ]]; then "$0" $step; fi
+    if [[ $step = passwords || $step = user-certificates ]]; then
+      "$0" $step
+    fi
   done
   touch "$MOUNT/.users-made"
   list_stale_acls > "$MOUNT/.users-made.new"
@@ -58,7 +64,11 @@ list_stale_acls() {
 
 # Prints the profile's users and ACLs. Users are omitted unless the mechanism is SCRAM, because Kafka stores only SCRAM users.
 list_acls() {
-  if [ "$CLIENT_MECHANISM" = SCRAM-SHA-512 ]; then cat /etc/kafka-node/acls; else grep -v '^user ' /etc/kafka-node/acls; fi
+  if [ "$CLIENT_MECHANISM" = SCRAM-SHA-512 ]; then
+    cat /etc/kafka-node/acls
+  else
+    grep -v '^user ' /etc/kafka-node/acls
+  fi
 }
 
 # Splits each line of kafka-acls options into several lines, each with one operation and one resource.
@@ -86,36 +96,58 @@ read_acls() {
   } >> "$MOUNT/.users-made"
 }
 
-knows_user() { grep -F "user-principal '$1' are" <<< "$known_users" | grep SCRAM-SHA-512= > /dev/null; }
+knows_user() {
+  grep -F "user-principal '$1' are" <<< "$known_users" | grep SCRAM-SHA-512= > /dev/null
+}
 
-# Converts the output of `kafka-acls --list` to the options that would add those ACLs.
+# Converts the output of `kafka-acls --list` to the options that would add those ACLs. A line with a resource, which sed holds, is
+# followed by a line for each of its principals. An operation such as DESCRIBE_CONFIGS becomes DescribeConfigs.
 acls_as_options() {
   sed -nE '
     /resourceType=/ {
       s/.*resourceType=(.*), name=(.*), patternType=(.*)\).*/ --\L\1\E \2 --resource-pattern-type \L\3/
-      s/transactional_/transactional-/; s/(--cluster) .*/\1/; s/ --resource-pattern-type literal//
+      s/transactional_/transactional-/
+      s/(--cluster) .*/\1/
+      s/ --resource-pattern-type literal//
       h
     }
     /principal=/ {
+      s/operation=([A-Z]+)_?([A-Z]*),/operation=\L\u\1\u\2,/
       s/.*principal=(.*), host=(.*), operation=(.*), permissionType=(.*)\).*/--\L\4\E-principal \1 --\L\4\E-host \2 --operation \3/
-      s/ --[a-z]+-host \*//; s/([A-Z]+)_([A-Z])([A-Z]+)$/\1\n\2\L\3/; s/([A-Z])([A-Z]+)(\n.*|$)/\1\L\2\E\3/; s/\n//
-      G; s/\n//p
+      s/ --[a-z]+-host \*//
+      G
+      s/\n//p
     }'
 }
 
 apply_acls() {
-  local line arguments refused='' made=$MOUNT/.users-made
+  local line refused=''
   while read -r line; do
-    if ! grep -qvxFf "$made" <(split_acls <<< "$line"); then continue; fi
-    read -ra arguments <<< "$line"
+    has_new_acls <<< "$line" || continue
     # If Kafka rejects a user or an ACL, continue with the remaining lines.
-    if case $line in
-      user*) knows_user "${line#user }" || create_user "${line#user }" ;;
-      *) tool kafka-acls --bootstrap-server $BOOTSTRAP --add "${arguments[@]}" > /dev/null ;;
-    esac < /dev/null; then split_acls <<< "$line" >> "$made"; else refused+="; $line"; fi
+    if add_acl "$line" < /dev/null; then
+      split_acls <<< "$line" >> "$MOUNT/.users-made"
+    else
+      refused+="; $line"
+    fi
   done < <(list_acls)
   describe_stale_acls
   [ -z "$refused" ] || fail "could not create:${refused#;}"
+}
+
+# Reads users and ACLs, and succeeds if one is not known to exist.
+has_new_acls() {
+  split_acls | grep -vxFf "$MOUNT/.users-made" > /dev/null
+}
+
+add_acl() {
+  local arguments name=${1#user }
+  if [ "$name" = "$1" ]; then
+    read -ra arguments <<< "$1"
+    tool kafka-acls --bootstrap-server $BOOTSTRAP --add "${arguments[@]}" > /dev/null
+  else
+    knows_user "$name" || create_user "$name"
+  fi
 }
 
 # Replaces a password that has leaked.

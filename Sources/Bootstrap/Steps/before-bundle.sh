@@ -1,16 +1,27 @@
 #!/bin/bash
-# Docker's unit and the commands of kafka-node call these functions before the bundle defines them. At that time no volume is
-# mounted and no container exists.
+# The units and the commands of kafka-node call these functions before the bundle defines them. At that time no volume is mounted
+# and no container exists.
 # shellcheck disable=SC2317  # the bundle defines these functions again
 if [ ! -e /etc/kafka-node/bundle.sh ]; then
   check_volume() { :; }
+  step_room() { :; }
   stop_containers() { :; }
+  stop_at_shutdown() { :; }
+  # What status.sh calls, if that is in the user-data.
   list_brokers() { false; }
-  docker_runs() { fail "the bundle is not installed yet."; }
-  compose() { docker_runs; }
-  run_tool() { docker_runs; }
+  is_docker_active() { false; }
+  measure() { echo 0; }
+  check_file_system() { :; }
+  describe_certificates() { :; }
+  require_bundle() { fail "the bundle is not installed yet."; }
+  compose() { require_bundle; }
+  run_tool() { require_bundle; }
   show_status() {
-    if [ "$1" = --json ]; then echo '{"up": false, "sees": [], "steps": {}, "text": []}'; else list_steps; fi
-    docker_runs
+    if [ "$1" = --json ]; then
+      echo '{"up": false, "sees": [], "steps": {}, "text": []}'
+    else
+      list_steps
+    fi
+    require_bundle
   }
 fi

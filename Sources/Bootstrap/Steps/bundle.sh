@@ -3,7 +3,9 @@
 step_bundle() {
   local file=/etc/kafka-node/bundle.sh part=0 encoded='' sum=''
   # If the bundle is already installed, skip the download. A reboot then keeps any files that an operator has changed.
-  if [ -e $file ]; then return; fi
+  if [ -e $file ]; then
+    return
+  fi
   use_aws
   # The bundle is gzipped, base64-encoded and split across numbered parameters. Read parameters until the checksum matches.
   until [ "$sum" = "${BUNDLE##*/}  -" ]; do
@@ -17,11 +19,17 @@ step_bundle() {
   sync
   mv $file.new $file
   # Prometheus reloads its files on SIGHUP.
-  if systemctl -q is-active docker; then docker kill -s HUP prometheus &> /dev/null || true; fi
+  if systemctl -q is-active docker; then
+    docker kill -s HUP prometheus &> /dev/null || true
+  fi
 }
 
 # kafka-cloud-init 0.3 called this step `board`.
-step_board() { step_bundle; }
+step_board() {
+  step_bundle
+}
 
 # Load the downloaded bundle, which can define more boot steps.
-if [ -e /etc/kafka-node/bundle.sh ]; then . /etc/kafka-node/bundle.sh; fi
+if [ -e /etc/kafka-node/bundle.sh ]; then
+  . /etc/kafka-node/bundle.sh
+fi

@@ -13,9 +13,13 @@ print_ca() {
 check_pin() {
   local own=$KEYS/ca.pem
   # A replacement instance has no ca.pem yet, so it uses the copy of the CA certificates on the data volume.
-  if [ ! -e "$own" ]; then own=$MOUNT/.pinned-ca.pem; fi
+  if [ ! -e "$own" ]; then
+    own=$MOUNT/.pinned-ca.pem
+  fi
   # Nothing is pinned if the volume is new, or was set up by an earlier version of this program.
-  if [ ! -e "$own" ] || is_signed; then return; fi
+  if [ ! -e "$own" ] || is_signed; then
+    return
+  fi
   echo "The unsigned CA has $(openssl x509 -noout -fingerprint -sha256 -in ca.pem)." >&2
   [ "$subcommand" = certificates ] ||
     fail "$AUTHORITY_PARAMETER holds a new CA that the current CA did not sign." \
@@ -30,4 +34,6 @@ is_signed() {
     -signature <(sed -n 's/^SIGNATURE=//p' authority.pem | base64 -d) > /dev/null
 }
 
-list_certificates() { tr -d '\n' | sed 's/-----END CERTIFICATE-----/&\n/g'; }
+list_certificates() {
+  tr -d '\n' | sed 's/-----END CERTIFICATE-----/&\n/g'
+}

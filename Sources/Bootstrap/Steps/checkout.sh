@@ -6,12 +6,14 @@ step_checkout() {
     rm -rf $repo.new
     git init -q $repo.new
     cd $repo.new
-    timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed."
-    git checkout -q FETCH_HEAD
+    check_out_commit || fail "git fetch failed."
     sync
     mv $repo.new $repo
   fi
   cd "$repo/$DIRECTORY"
   write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
-  [ "$COMPOSE_FILE" -ef docker-compose.yml ] || write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+  # Compose then uses the original here too, with the same project and variables.
+  if [ ! "$COMPOSE_FILE" -ef docker-compose.yml ]; then
+    write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+  fi
 }

@@ -6,7 +6,9 @@ step_claim() {
   [ -s $CLAIMED_BY ] || instance_metadata instance-id > $CLAIMED_BY
   # After a reboot the volume is still attached.
   disk=$(find_by_uuid)
-  if [ "$disk" ] && ! is_copy; then return; fi
+  if [ "$disk" ] && ! is_copy; then
+    return
+  fi
   use_aws
   instance=$(instance_metadata instance-id)
   zone=$(instance_metadata placement/availability-zone)
@@ -19,12 +21,14 @@ step_claim() {
     is_volume "$disk" "$(cut -f 2 <<< "$own")" || fail_as_copy
   elif [ -z "$own" ]; then
     own=$(awk -v zone="$zone" '$3 == zone && $4 == "available" {print; exit}' <<< "$volumes")
-    [ "$own" ] || fail_without_volume
+    [ "$own" ] || fail_without_volume "$zone" "$all" "$volumes"
     aws ec2 attach-volume --device "$DEVICE" --instance-id "$instance" --volume-id "$(cut -f 2 <<< "$own")"
   fi
   read -r broker volume _ <<< "$own"
-  wait_for_disk "$volume"
-  if [ -z "$BROKER_ID" ]; then become_broker "$broker" "$volume"; fi
+  disk=$(wait_for_disk "$volume" "$instance")
+  if [ -z "$BROKER_ID" ]; then
+    become_broker "$broker" "$volume"
+  fi
   # Fail if this volume is blank and the broker has another volume, which may hold its data. Otherwise the next step would format
   # the blank volume.
   others=$(awk -v broker="$broker" -v volume="$volume" '$1 == broker && $2 != volume {print $2}' <<< "$all" | xargs)
@@ -42,48 +46,57 @@ CLAIMED_BY=/etc/kafka-node/claimed-by
 
 # True if this instance has an id that is not in that file. False if the metadata service doesn't respond, so that a reboot does not
 # depend on it. A copy can't change a DNS record without that service either.
-is_copy() { [ -s $CLAIMED_BY ] && instance_metadata instance-id | grep -qvxFf $CLAIMED_BY; }
-
-# Keeps a copy from reporting metrics and from starting Docker, which restarts the containers before any boot step has run.
-check_claim() { ! is_copy || fail_as_copy; }
-
-# Runs before Docker starts. Unless containers are running, it also fails if a copy of the data volume is attached.
-check_volume() {
-  check_claim
-  pgrep containerd-shim || find_by_uuid
+is_copy() {
+  [ -s $CLAIMED_BY ] && instance_metadata instance-id | grep -qvxFf $CLAIMED_BY
 }
 
-fail_as_copy() { fail "this instance is a copy of $(< $CLAIMED_BY), so its data may be stale. Terminate it."; }
+# Keeps a copy from reporting metrics and from starting Docker, which restarts the containers before any boot step has run.
+check_claim() {
+  ! is_copy || fail_as_copy
+}
 
-# Reports why no volume can be claimed.
+fail_as_copy() {
+  fail "this instance is a copy of $(< $CLAIMED_BY), so its data may be stale. Terminate it."
+}
+
+# fail_without_volume ZONE ALL_VOLUMES USABLE_VOLUMES: reports why no volume can be claimed.
 fail_without_volume() {
-  local found
-  found=$(awk 'NF {print $2 " (broker " $1 ", " $3 ", " ($5 == "None" ? $4 : "attached to " $5) ")"}' <<< "$all" | xargs)
+  local found broker
+  found=$(awk 'NF {print $2 " (broker " $1 ", " $3 ", " ($5 == "None" ? $4 : "attached to " $5) ")"}' <<< "$2" | xargs)
   # Look for a broker in this zone whose volumes one_per_broker has all dropped.
-  broker=$(awk -v zone="$zone" -v kept=" $(cut -f 1 <<< "$volumes" | xargs) " \
-    '$3 == zone && !index(kept, " " $1 " ") {print $1; exit}' <<< "$all")
+  broker=$(awk -v zone="$1" -v kept=" $(cut -f 1 <<< "$3" | xargs) " \
+    '$3 == zone && !index(kept, " " $1 " ") {print $1; exit}' <<< "$2")
   [ -z "$broker" ] || fail "broker $broker has several volumes. Found: $found. Remove the tag kafka-broker-id from the wrong ones."
-  fail "no data volume is available in $zone. Found: ${found:-none}." \
+  fail "no data volume is available in $1. Found: ${found:-none}." \
     "Wait for the old instance to terminate, launch in the volume's zone, or correct the volume's tags."
 }
 
 # is_volume DISK VOLUME: fails if the disk's serial number is that of another volume. Xen disks have no serial number.
-is_volume() { [ "$(volume_serial "$1" || echo "${2/-/}")" = "${2/-/}" ]; }
+is_volume() {
+  local serial
+  serial=$(volume_serial "$1") || return 0
+  [ "$serial" = "${2/-/}" ]
+}
 
-# Waits for an attached volume to appear, and sets `disk` to its device. An attachment can get stuck, so rescan the PCI bus while
-# waiting (as volume.rb in AWS ParallelCluster does). After 90 seconds, detach the volume so that the next attempt can attach it
-# again (as the EBS CSI driver does after stuckAttachingTimeout).
+# wait_for_disk VOLUME INSTANCE: prints the device of an attached volume once it appears. An attachment can get stuck, so rescan the
+# PCI bus while waiting (as volume.rb in AWS ParallelCluster does). After 90 seconds, detach the volume so that the next attempt can
+# attach it again (as the EBS CSI driver does after stuckAttachingTimeout).
 wait_for_disk() {
-  local attempt
+  local attempt disk
   for attempt in {1..45}; do
     disk=$(lsblk -dnpo NAME,SERIAL | awk -v serial="${1/-/}" '$2 == serial {print $1}')
     # On Xen instances, disks have no serial number, so look the disk up by its device name.
     disk=${disk:-$(find_by_name 2> /dev/null || true)}
-    if [ "$disk" ] && is_volume "$disk" "$1"; then return; fi
-    if ((attempt % 15 == 0)); then tee /sys/bus/pci/rescan <<< 1 > /dev/null || true; fi
+    if [ "$disk" ] && is_volume "$disk" "$1"; then
+      echo "$disk"
+      return
+    fi
+    if ((attempt % 15 == 0)); then
+      tee /sys/bus/pci/rescan <<< 1 > /dev/null || true
+    fi
     sleep 2
   done
-  aws ec2 detach-volume --instance-id "$instance" --volume-id "$1"
+  aws ec2 detach-volume --instance-id "$2" --volume-id "$1" >&2 || exit
   fail "volume $1 did not appear within 90 seconds. It was detached, and will be attached again."
 }
 

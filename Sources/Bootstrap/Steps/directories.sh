@@ -4,6 +4,6 @@ step_directories() {
   local name
   for name in $DATA_DIRECTORIES; do
     mkdir -p "$MOUNT/$name"
-    [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
+    [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || set_owner "$MOUNT/$name"
   done
 }

@@ -15,17 +15,23 @@ step_disk() {
   sync
 }
 
-# Unused EBS sectors are zeros, or random if encrypted. Used ones mix data with 8 zero bytes, or have 64 bytes of text.
+# An unused EBS sector is all zeros, or random if encrypted.
 is_unused() {
-  local used
-  used=$(read_samples "$1" | od -An -v -tx8 -w512 |
-    sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$used" ] || fail "$1 is unreadable."
-  [ -z "$used" ]
+  local count
+  count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable."
+  [ "$count" = 0 ]
+}
+
+# od prints each sector as one line of 8-byte words. Random sectors have no word of zeros, and no 8 words of ASCII in a row.
+list_used_sectors() {
+  local all_zeros='^[ 0]*$' zero_word=' 0{16}' ascii_word=' ([0-7].){8}'
+  od -An -v -tx8 -w512 | sed -En "/$all_zeros/d; /$zero_word|($ascii_word){8}/p"
 }
 
 format_disk() {
   start_mkfs "$1"
+  # Random bytes can look like a signature.
   wipefs -a "$1"
-  mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+  make_file_system "$1"
   udevadm trigger --settle --name-match="$1"
 }

@@ -1,8 +1,6 @@
 #!/bin/bash
 start_docker() {
   local name plugins=/usr/local/lib/docker/cli-plugins
-  # See step_room.
-  ! df "$MOUNT" | grep -q 100% || fail "$MOUNT is full. Enlarge the volume."
   # Raise the limit on memory maps, because Kafka maps two index files for each log segment.
   sysctl -qw vm.max_map_count=1048576 || true
   systemctl enable --now docker
@@ -16,25 +14,40 @@ start_docker() {
 }
 
 # Since Compose 2.40.2, building with Bake needs Buildx 0.17, which Amazon Linux 2023 and Debian 13 lack (amazon-linux-2023#1032).
-compose() { docker_runs && COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"; }
+compose() {
+  require_docker
+  COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"
+}
 
 # Docker waits forever for a stalled download, so end it. The step is then retried.
-compose_up() { timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@"; }
+compose_up() {
+  timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@"
+}
 
-# write_immutable FILE [DIRECTORY]: writes a file of the checkout. Unless the containers run from the compose file there, its .env
-# makes Compose use the original, with the same project and variables (Compose manual, "Pre-defined environment variables"). So an
-# edit or an override file would have no effect, and `git checkout` could bring back a file without the data volume.
+# Starts nothing. Without --no-recreate, this would leave an edited broker stopped.
+pull_images() {
+  compose_up --no-start --no-recreate "$@"
+}
+
+is_running() {
+  is_docker_active && [ "$(docker ps -q -f "name=^$1$")" ]
+}
+
+# once NAME COMMAND...: the runner does not repeat the command after it has succeeded, so that it restarts nothing that an operator
+# has stopped since. An operator's own `kafka-node STEP` does.
+once() {
+  local marker=$STATES/$1.once
+  if [ -z "${IN_RUNNER-}" ]; then
+    "${@:2}"
+  elif [ ! -e "$marker" ]; then
+    "${@:2}" && touch "$marker"
+  fi
+}
+
+# write_immutable FILE [DIRECTORY]: an edit or an override file in the checkout would have no effect, and `git checkout` could bring
+# back a file without the data volume.
 write_immutable() {
   chattr -f -i "$@" || true
   cat > "$1"
   chattr +i "$@" || true
-}
-
-# Runs when kafka-node.service stops. EC2 gives an instance about three minutes to shut down (awslabs/amazon-eks-ami#2390). During a
-# shutdown, the broker stops first and gets 120 seconds. The remaining time is for stopping the other containers and flushing the
-# volume.
-stop_containers() {
-  docker_runs
-  [ "$(systemctl is-system-running)" != stopping ] || docker stop -t 120 broker || true
-  compose stop
 }

@@ -4,9 +4,13 @@
 step_earlier-volume() {
   local disk properties
   disk=$(find_by_uuid)
-  if [ "$disk" ]; then return; fi
+  if [ "$disk" ]; then
+    return
+  fi
   disk=$(VOLUME_UUID=$EARLIER_UUID find_by_uuid)
-  if [ -z "$disk" ]; then return; fi
+  if [ -z "$disk" ]; then
+    return
+  fi
   # Mount in a private namespace, so that the mount disappears when the command exits or is killed.
   properties=$(unshare -m sh -ec "mount -o ro,norecovery $disk /mnt; cat /mnt/kafka-data/meta.properties || true")
   # In ZooKeeper mode (version=0), ZooKeeper generated the cluster id, so it differs from the profile's. Rely on the UUID alone.

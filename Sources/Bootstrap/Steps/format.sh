@@ -9,5 +9,7 @@ start_mkfs() {
 # With `data: {format: never}`, only this command formats a volume. The command runs all steps up to `disk`, including their checks.
 step_format() {
   local step
-  for step in ${STEPS%% disk *} disk; do FORMAT_NOW=yes "$0" "$step"; done
+  for step in ${STEPS%% disk *} disk; do
+    FORMAT_NOW=yes "$0" "$step"
+  done
 }

@@ -8,7 +8,9 @@ step_guard() {
     tables="${tables% *} -w"
     if ! $tables -C $rule ! --uid-owner 0 -j REJECT 2> /dev/null; then
       $tables -I $rule ! --uid-owner 0 -j REJECT
-      if id ec2-instance-connect &> /dev/null; then $tables -I $rule --uid-owner ec2-instance-connect -j ACCEPT; fi
+      if id ec2-instance-connect &> /dev/null; then
+        $tables -I $rule --uid-owner ec2-instance-connect -j ACCEPT
+      fi
     fi
   done
 }

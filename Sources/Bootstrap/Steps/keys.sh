@@ -3,21 +3,27 @@
 # change of the node's host names or of the CA also triggers a renewal.
 step_keys() {
   local name
-  if ! type openssl &> /dev/null; then
+  if ! is_installed openssl; then
     { timeout 5m apt-get -qq update && apt-get -qy install openssl; } || yum_install openssl
   fi
   for name in $DATA_DIRECTORIES; do
     case $name in kafka-data | controller-data | zk-data | zk-txn-logs) chmod 700 "$MOUNT/$name" ;; esac
   done
   find_purpose
-  # Reuse valid certificates, so that a reboot works without network access. A new data volume always needs new certificates,
-  # because it has a different key store password.
-  if [ ! -L "$MOUNT/.certificates" ] || [ "$purpose" != "$(cat "$KEYS/made-for" 2> /dev/null)" ] ||
-    (($(awk 'END {print $2 + 0}' "$KEYS/ends") < $(date +%s))) || is_due; then
+  if needs_certificates; then
     step_certificates
     # After a power loss, Docker has already started the containers. Restart them so that they load the new certificates.
-    if systemctl -q is-active docker; then docker ps -q | xargs -r docker restart -t 300; fi
+    if is_docker_active; then
+      docker ps -q | xargs -r docker restart -t 300
+    fi
   fi
+}
+
+# Valid certificates are reused, so that a reboot works without network access. A new data volume always needs new certificates,
+# because it has a different key store password.
+needs_certificates() {
+  [ ! -L "$MOUNT/.certificates" ] || [ "$purpose" != "$(cat "$KEYS/made-for" 2> /dev/null)" ] ||
+    (($(awk 'END {print $2 + 0}' "$KEYS/ends") < $(date +%s))) || is_due
 }
 
 # Renews all certificates. Containers read their certificates only at startup, so run `sudo systemctl restart kafka-node`
@@ -27,8 +33,12 @@ step_certificates() {
   find_purpose
   use_ca
   prepare_directory
-  for service in $CERTIFICATES; do make_stores "${service%:*}"; done
-  for kind in $LOGINS; do "print_${kind}_logins"; done > jaas.conf
+  for service in $CERTIFICATES; do
+    make_stores "${service%:*}"
+  done
+  for kind in $LOGINS; do
+    "print_${kind}_logins"
+  done > jaas.conf
   for service in $JAAS; do
     mkdir -p "services/$service"
     cp jaas.conf "services/$service"
@@ -36,14 +46,18 @@ step_certificates() {
   # Each container mounts its own directory and reads it as its own user.
   chmod -R u=rX,go= services
   chown -R "$OWNER" services
-  for service in $CERTIFICATES; do chown -R "${service#*:}" "services/${service%:*}"; done
+  for service in $CERTIFICATES; do
+    chown -R "${service#*:}" "services/${service%:*}"
+  done
   cp ca.pem services
   pin_ca
   # The file `made-for` marks the certificates as complete, and is written last. If power is lost before then, the next boot creates
   # the certificates again.
   rm -f "$KEYS/made-for"
   # The file `ends` records when each set of certificates was issued and when it expires. Start a new file if the CA has changed.
-  if ! cmp -s ca.pem "$KEYS/ca.pem"; then rm -f "$KEYS/ends"; fi
+  if ! cmp -s ca.pem "$KEYS/ca.pem"; then
+    rm -f "$KEYS/ends"
+  fi
   echo "$(date +%s) $(print_expiry)" >> "$KEYS/ends"
   cp -r --preserve=mode,ownership services/* "$KEYS"
   sync
@@ -54,7 +68,9 @@ step_certificates() {
 # fingerprint could not do.
 pin_ca() {
   local file=$MOUNT/.pinned-ca.pem
-  if cmp -s ca.pem "$file"; then return; fi
+  if cmp -s ca.pem "$file"; then
+    return
+  fi
   cp ca.pem "$file.new"
   sync "$file.new"
   mv "$file.new" "$file"
@@ -82,7 +98,11 @@ find_purpose() {
   done
   purpose="$CERTIFICATES, $JAAS, $NAMES"
   # With SASL/PLAIN, the broker's JAAS file lists the users, so the file must be recreated when the users change.
-  if [ "$CLIENT_MECHANISM" = PLAIN ]; then purpose+=", $(list_users)"; fi
+  if [ "$CLIENT_MECHANISM" = PLAIN ]; then
+    purpose+=", $(list_users)"
+  fi
 }
 
-list_users() { sed -n 's/^user //p' /etc/kafka-node/acls; }
+list_users() {
+  sed -n 's/^user //p' /etc/kafka-node/acls
+}

@@ -3,7 +3,9 @@
 # or reboot does not change the IP address, so the record is kept then.
 step_leave() {
   local address marker=/etc/kafka-node/route53
-  if [[ $(systemctl list-jobs) != *poweroff.target* ]] || [ ! -e $marker ]; then return; fi
+  if [[ $(systemctl list-jobs) != *poweroff.target* ]] || [ ! -e $marker ]; then
+    return
+  fi
   use_aws
   [ "$(aws ec2 describe-instances --instance-ids "$(instance_metadata instance-id)" --output text \
     --query 'Reservations[].Instances[].State.Name')" = shutting-down ] || return 0

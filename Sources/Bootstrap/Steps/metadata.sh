@@ -1,12 +1,15 @@
 #!/bin/bash
 # Adds values from the instance metadata, such as the public address, to Compose's variables.
 step_metadata() {
-  local pair value
+  local pair value lines=''
   for pair in $INSTANCE_METADATA; do
     value=$(instance_metadata "${pair#*=}")
-    echo "${pair%%=*}=$value" >> "${COMPOSE_FILE%/*}/.env"
+    lines+="${pair%%=*}=$value"$'\n'
   done
+  write_env "$lines"
 }
 
 # kafka-cloud-init 0.1 called this step `identity`.
-step_identity() { step_metadata; }
+step_identity() {
+  step_metadata
+}

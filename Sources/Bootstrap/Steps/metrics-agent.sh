@@ -3,7 +3,9 @@
 # starts without metrics.
 step_metrics-agent() {
   local name=jmx_prometheus_javaagent-0.20.0.jar directory=/etc/kafka-node/metrics
-  if [ -e $directory/$name ]; then return; fi
+  if [ -e $directory/$name ]; then
+    return
+  fi
   if curl -sSfL --connect-timeout 10 -m 60 -o $directory/new \
     https://repo1.maven.org/maven2/io/prometheus/jmx/jmx_prometheus_javaagent/0.20.0/$name &&
     sha256sum -c <<< "8b67ed40485d475648c36d11d21464b484406f85faf912b3363f71a6a7861320  $directory/new"; then

@@ -1,14 +1,19 @@
 #!/bin/bash
 # Mounts the data volume.
 step_mount() {
-  local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
+  check_file_system
   mountpoint -q "$MOUNT" || lock_mount_point
-  if ! grep -qxF "$line" /etc/fstab; then
-    { awk -v mount="$MOUNT" '$2 != mount' /etc/fstab; echo "$line"; } > $new
-    sync
-    mv $new /etc/fstab
-    systemctl daemon-reload
-  fi
+  add_to_fstab
   mountpoint -q "$MOUNT" || mount "$MOUNT"
-  [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+  is_volume_mounted || fail "another disk is mounted at $MOUNT. Unmount it."
+}
+
+# replace_fstab LINE: replaces the entry for the mount point in one rename, and keeps the original file.
+replace_fstab() {
+  [ -e /etc/fstab.orig ] || cp /etc/fstab /etc/fstab.orig
+  awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > /etc/fstab.new
+  echo "$1" >> /etc/fstab.new
+  sync
+  mv /etc/fstab.new /etc/fstab
+  systemctl daemon-reload
 }

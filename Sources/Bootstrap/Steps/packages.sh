@@ -1,21 +1,25 @@
 #!/bin/bash
 # Installs Docker and the tools that the steps need, unless the machine image has them.
 step_packages() {
-  if type apt-get &> /dev/null; then
+  if is_installed apt-get; then
     # Completes an installation that a power loss interrupted.
     dpkg --configure -a || true
-    if type docker dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
+    if is_installed docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+      return
+    fi
     timeout 5m apt-get -qq update
     # apt also fails if it can't configure one of the profile's packages.
-    apt-get -qyf install curl git nvme-cli xfsprogs || type git mkfs.xfs nvme
-    type dockerd &> /dev/null || apt-get -qy install docker.io
+    apt-get -qyf install curl git nvme-cli xfsprogs || is_installed git mkfs.xfs nvme
+    is_installed dockerd || apt-get -qy install docker.io
     # Since Debian 13 the client is a separate package, which docker.io only recommends.
-    type docker &> /dev/null || apt-get -qy install docker-cli
-  elif ! type cmp dockerd git mkfs.xfs nvme &> /dev/null; then
+    is_installed docker || apt-get -qy install docker-cli
+  elif ! is_installed cmp dockerd git mkfs.xfs nvme; then
     yum_install diffutils docker git nvme-cli xfsprogs
   fi
 }
 
 # By default, Amazon Linux 2023 waits 12 minutes for an unreachable repository, skips it, and reports the packages as unknown. With
 # these options, dnf reports the repository's URL and the network error after about two minutes.
-yum_install() { yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"; }
+yum_install() {
+  yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"
+}

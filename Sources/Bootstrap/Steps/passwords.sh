@@ -7,7 +7,9 @@ step_passwords() {
   mkdir -p "$KEYS"
   touch "$own" "$KEYS/passwords"
   for name in $(list_users); do
-    if password_of "$name" > /dev/null; then continue; fi
+    if password_of "$name" > /dev/null; then
+      continue
+    fi
     use_ca
     derived=$({ print_secret; echo "user $name"; } | sha256sum | cut -c 1-32)
     echo "$name $derived" >> derived
@@ -28,21 +30,31 @@ step_new-passwords() {
   rm -f "$MOUNT/.users" "$KEYS/passwords"
   "$0" passwords
   if is_defined create_user && has_word "$STEPS" new-users; then
-    for name in $(list_users); do create_user "$name"; done
+    for name in $(list_users); do
+      create_user "$name"
+    done
   fi
 }
 
 # Prints the secret that passwords are derived from. A CA created by an earlier version of this program has no PASSWORD_SECRET, so
 # its private key is used instead.
 print_secret() {
-  if ! grep -q ^PASSWORD_SECRET= authority.pem; then print_key; fi
+  if ! grep -q ^PASSWORD_SECRET= authority.pem; then
+    print_key
+  fi
   sed -n 's/^PASSWORD_SECRET=//p' authority.pem | base64 -d
 }
 
-print_key() { sed -n '/^-----BEGIN .*PRIVATE KEY/,/^-----END /{p;/^-----END /q}' authority.pem; }
+print_key() {
+  sed -n '/^-----BEGIN .*PRIVATE KEY/,/^-----END /{p;/^-----END /q}' authority.pem
+}
 
 # Prints a user's password, or fails.
-password_of() { find_password "$1" "$KEYS/passwords"; }
+password_of() {
+  find_password "$1" "$KEYS/passwords"
+}
 
 # Appending "" makes awk compare names as strings, even if they look like numbers.
-find_password() { awk -v name="$1" '$1 "" == name {print $2; exit}' "$2" | grep .; }
+find_password() {
+  awk -v name="$1" '$1 "" == name {print $2; exit}' "$2" | grep .
+}

@@ -4,6 +4,8 @@ print_plain_logins() {
   local name
   "$0" passwords >&2
   echo 'KafkaServer { org.apache.kafka.common.security.plain.PlainLoginModule required'
-  for name in $(list_users); do echo "user_$name=\"$(password_of "$name")\""; done
+  for name in $(list_users); do
+    echo "user_$name=\"$(password_of "$name")\""
+  done
   echo '; };'
 }

@@ -16,12 +16,16 @@ step_renewal() {
 # old certificates expire. The day of the restart depends on the broker id, so that the nodes restart on different days.
 step_renew-if-due() {
   local days newest lagging
-  if is_due; then step_renew; fi
+  if is_due; then
+    step_renew
+  fi
   days=$(days_left)
   newest=$((($(awk 'END {print $2}' "$KEYS/ends") - $(date +%s)) / 86400))
   # Restart 35 to 64 days before expiry, ahead of the alarm at 30 days. Skip the restart if the new certificates would not last
   # longer, which happens when the CA itself is about to expire.
-  if ((${days:-365} > 35 + BROKER_ID % 30 || newest <= days)); then return; fi
+  if ((${days:-365} > 35 + BROKER_ID % 30 || newest <= days)); then
+    return
+  fi
   lagging=$(topics --describe | count_under_replicated)
   [ -z "$lagging" ] || fail "the restart for new certificates is postponed by a day because $lagging."
   systemctl --no-block restart kafka-node
@@ -32,7 +36,9 @@ step_renew() {
   local listener settings=''
   step_certificates
   for listener in $(docker exec broker env | sed -n 's/^KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=//p' | tr , ' '); do
-    if [[ $listener != *SSL ]]; then continue; fi
+    if [[ $listener != *SSL ]]; then
+      continue
+    fi
     listener=${listener%:*}
     settings+=",listener.name.${listener,,}.ssl.keystore.location=/etc/kafka/secrets/node.p12"
   done
@@ -50,24 +56,23 @@ is_due() (
 ) 2> /dev/null
 
 # True if the monthly renewal is overdue. Allow 32 days rather than 30, because two runs of the daily timer can be 36 hours apart.
-is_overdue() { [ -z "$(find "$KEYS/made-for" -mtime -32 2> /dev/null)" ]; }
+is_overdue() {
+  [ -z "$(find "$KEYS/made-for" -mtime -32 2> /dev/null)" ]
+}
 
 # Prints the number of days until the earliest expiry among the certificates that running containers have loaded.
 days_left() {
   local service start end
   end=$(for service in $CERTIFICATES; do
     start=$(docker inspect -f '{{if .State.Running}}{{.State.StartedAt}}{{end}}' "${service%:*}" 2> /dev/null)
-    if [ -z "$start" ]; then continue; fi
+    if [ -z "$start" ]; then
+      continue
+    fi
     awk -v start="$(date -d "$start" +%s)" '$1 <= start {end = $2} END {print end + 0}' "$KEYS/ends"
   done | sort -n | head -n 1)
-  if [ -n "$end" ]; then echo $(((end - $(date +%s)) / 86400)); fi
-}
-
-# Prints the certificate metrics for CloudWatch. RenewalFailed is sent only after a failure, because a zero from a healthy node
-# could clear the alarm that another node raised.
-certificate_metric() {
-  if [ -s "$KEYS/renewal-error" ]; then echo " MetricName=RenewalFailed,Value=1"; fi
-  days_left | sed "s/.*/ MetricName=CertificateDays,Value=&/"
+  if [ -n "$end" ]; then
+    echo $(((end - $(date +%s)) / 86400))
+  fi
 }
 
 # Prints the problems with certificates that make the node unhealthy.
@@ -75,11 +80,15 @@ check_certificates() {
   local days
   [ -e "$KEYS/ca.pem" ] || return 0
   days=$(days_left)
-  if ((${days:-1} < 1)); then echo "the containers' certificates have expired. Run: sudo systemctl restart kafka-node"; fi
+  if ((${days:-1} < 1)); then
+    echo "the containers' certificates have expired. Run: sudo systemctl restart kafka-node"
+  fi
   if [ -s "$KEYS/renewal-error" ]; then
     echo "certificate renewal failed: $(cat "$KEYS/renewal-error") To retry, run: sudo kafka-node renewal"
   fi
-  if is_overdue; then echo "certificate renewal is overdue. To see why, run: sudo kafka-node authority"; fi
+  if is_overdue; then
+    echo "certificate renewal is overdue. To see why, run: sudo kafka-node authority"
+  fi
 }
 
 # Prints the other lines about certificates in the output of `kafka-node status`.
@@ -89,5 +98,5 @@ describe_certificates() {
   if ! openssl x509 -noout -checkend 31536000 -in "$KEYS/ca.pem" > /dev/null; then
     echo "the CA expires within a year, after which TLS fails. Run: ./cluster.sh renew --authority"
   fi
-  if is_defined describe_stale_acls; then describe_stale_acls; fi
+  describe_stale_acls # with acls
 }

@@ -1,18 +1,63 @@
 #!/bin/bash
-# Grows XFS to fill an enlarged volume, and reserves 5% of the volume in a file. If the volume fills up, an operator stops the
-# producers and deletes that file, so that the broker can start and delete old records.
+# This file exists from the time that the data volume is full until it has free space again. It lists the containers to start then.
+STOPPED_FOR_SPACE=$RUN/stopped-for-space
+FULL_MESSAGE="$MOUNT is full. Enlarge the volume. Or stop the producers, delete $MOUNT/reserve, and shorten the retention."
+
+# Grows XFS to fill an enlarged volume, keeps the reserve, and stops Kafka before the volume is full. Docker would restart it there,
+# and Kafka 4 empties a segment if a write fails during recovery (LogLoader.recoverLog).
 step_room() {
-  [ "$(findmnt -no UUID "$MOUNT")" = "${VOLUME_UUID-none}" ] || return 0
-  xfs_growfs "$MOUNT" > /dev/null || true
+  is_volume_mounted || return 0
+  xfs_growfs "$MOUNT" || true
   # df counts the space that XFS has preallocated for open segments, and would give back when it runs out (xfs_spaceman(8)).
-  ! df "$MOUNT" | grep -q 100% || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
-  if df "$MOUNT" | grep -q 100%; then
-    # Docker must not restart Kafka on a full volume. Kafka 4 empties a segment, even of its metadata log, if a write fails during
-    # recovery (LogLoader.recoverLog). The step `start` then waits for free space. df rounds up, so 100% means more than 99%.
-    # If a container is already stopped, this kills the others and fails, so the next line does not undo an operator's `stop`.
-    docker kill $BROKER_SERVICES
-    systemctl restart kafka-node-boot
-  elif ! df "$MOUNT" | grep -qE '(9.|8[5-9])%'; then
-    fallocate -l $(($(stat -fc %b*%S/20 "$MOUNT"))) "$MOUNT/reserve"
+  has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
+  if has_free_space; then
+    restart_stopped
+  elif (($(measure avail "$MOUNT") >= 8)); then
+    # ZooKeeper and controllers write little, so the quorum stays up while 8 MiB are left.
+    stop_for_space TERM broker
+  else
+    stop_for_space KILL $BROKER_SERVICES
   fi
+  if (($(measure pcent "$MOUNT") < 85)); then
+    fallocate -l $(($(measure size "$MOUNT") / 20))M "$MOUNT/reserve"
+  fi
+}
+
+# measure FIELD PATH: prints a column of df as a number, in percent or MiB.
+measure() {
+  df -m --output="$1" "$2" | tail -n 1 | tr -dc 0-9
+}
+
+# The volume is full above 98%, and stays so until it is down to 96%. Deleting the reserve of 5% gets it there.
+has_free_space() {
+  local limit=98
+  if [ -e $STOPPED_FOR_SPACE ]; then
+    limit=96
+  fi
+  (($(measure pcent "$MOUNT") <= limit))
+}
+
+# stop_for_space SIGNAL CONTAINER...: `docker kill` returns at once, unlike `docker stop`, and also prevents a restart by Docker.
+stop_for_space() {
+  local name
+  touch $STOPPED_FOR_SPACE
+  for name in "${@:2}"; do
+    if is_running "$name"; then
+      log "stopping $name: $FULL_MESSAGE"
+      echo "$name" >> $STOPPED_FOR_SPACE
+      docker kill -s "$1" "$name"
+    fi
+  done
+}
+
+# Uses `restart`, because a broker may still be shutting down.
+restart_stopped() {
+  local name
+  for name in $BROKER_SERVICES; do
+    if grep -qsx "$name" $STOPPED_FOR_SPACE; then
+      log "starting $name: $MOUNT has free space."
+      docker restart "$name"
+    fi
+  done
+  rm -f $STOPPED_FOR_SPACE
 }

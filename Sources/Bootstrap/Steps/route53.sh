@@ -4,7 +4,7 @@ step_route53() {
   local address marker=/etc/kafka-node/route53
   address=$(instance_metadata local-ipv4)
   # The metadata service may not have responded in the step `claim`.
-  if is_defined check_claim; then check_claim; fi
+  check_claim # with claim
   if ! grep -qsxF "$address" $marker; then
     change_dns_record UPSERT "$address" || fail "could not write the DNS record of $HOST in hosted zone $HOSTED_ZONE."
     echo "$address" > $marker
@@ -26,7 +26,9 @@ change_dns_record() {
   for zone in $zones; do
     if aws route53 change-resource-record-sets --hosted-zone-id "$zone" --change-batch '{"Changes": [{
       "Action": "'"$1"'", "ResourceRecordSet": {"Name": "'"$HOST"'", "Type": "A", "TTL": 60,
-        "ResourceRecords": [{"Value": "'"$2"'"}]}}]}'; then return; fi
+        "ResourceRecords": [{"Value": "'"$2"'"}]}}]}'; then
+      return
+    fi
   done
   return 1
 }

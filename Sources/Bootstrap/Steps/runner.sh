@@ -1,45 +1,97 @@
 #!/bin/bash
+RUN=/run/kafka-node
 # This directory has a file for each step that has started. The file holds the step's state: `running`, `done`, `failed: ERROR` or
 # `optional: ERROR`. The last state means that one of the OPTIONAL_STEPS failed, which does not affect Kafka.
-STATES=/run/kafka-node/steps
-round=0
+STATES=$RUN/steps
 
-# Runs the steps in order, and stops if a required step fails. Until the broker is up, each retry starts from the first step,
-# because a volume may have been attached or detached in the meantime.
+# Implements kafka-node-boot.service: repeats the steps until all are done.
+boot_until_done() {
+  # Flush the files that cloud-init wrote, so that they survive a power loss.
+  sync
+  systemctl --no-block start kafka-room
+  # Only the holder of this lock runs the steps. If `kafka-node boot` has it, wait, and continue where that ends.
+  exec 9> $RUN/runner.lock
+  if flock -n 9; then
+    rm -rf $STATES
+  else
+    flock 9
+  fi
+  # systemd counts SIGTERM as a successful exit, and would not restart the loop (systemd.service(5), Restart=).
+  trap 'exit 1' TERM
+  until run_steps; do
+    sleep 30
+    # The git server may be blocked for good, so try that less often.
+    if grep -qs ^optional $STATES/checkout; then
+      sleep 90
+    fi
+  done
+}
+
+# Implements `kafka-node boot`: takes over from the service for one attempt.
+boot_once() {
+  systemctl stop kafka-node-boot
+  exec 9> $RUN/runner.lock
+  flock 9
+  systemctl start kafka-node kafka-node-boot
+  rm -rf $STATES
+  run_steps
+}
+
+# Runs the steps in order, and stops if a required step fails.
 run_steps() {
   local step status=0
   mkdir -p $STATES
   for step in $STEPS; do
     # Reload the settings, because the step `claim` can change them, including the list of steps.
     . /etc/kafka-node/node.env
-    if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
-    # The git server may be blocked for good, so try the last step only in rounds 1, 2, 4, 8 and so on.
-    if [ "$step" = checkout ] && is_done verify && ((++round & (round - 1))); then return 1; fi
-    if run_step "$step"; then continue; fi
-    status=1
-    has_word "${OPTIONAL_STEPS-}" "$step" || break
+    if is_pending "$step" && ! run_step "$step"; then
+      status=1
+      is_optional "$step" || break
+    fi
   done
   return $status
 }
 
-is_done() { grep -qsx 'done' "$STATES/$1"; }
+# Until Kafka has started, each attempt repeats all steps, because a volume may have been attached or detached in the meantime.
+# After that, only unfinished steps are repeated, so that a container that an operator stops stays stopped.
+is_pending() {
+  has_word "$STEPS" "$1" && ! { is_done start && is_done "$1"; }
+}
 
-# Runs a step in its own process, so that `set -e` applies. If the step fails, its last line of output is saved as the error
-# message.
+is_done() {
+  grep -qsx 'done' "$STATES/$1"
+}
+
+is_optional() {
+  has_word "${OPTIONAL_STEPS-}" "$1"
+}
+
+# Runs a step in its own process, so that `set -e` applies. If the step fails, its last line of output is its error message, which
+# stays in the state file while the step is retried.
 run_step() {
   local state=failed error file=$STATES/$1
-  # While a failed step is retried, keep its previous error in the state file instead of writing `running`.
-  grep -qs : "$file" || echo running > "$file"
-  if "$0" "$1" 2>&1 | tee "$file.log"; then
+  if [ ! -e "$file" ]; then
+    echo running > "$file"
+  fi
+  if IN_RUNNER=yes "$0" "$1" 2>&1 | tee "$file.log"; then
     echo 'done' > "$file"
     return
   fi
   error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
-  if has_word "${OPTIONAL_STEPS-}" "$1"; then state=optional; fi
+  if is_optional "$1"; then
+    state=optional
+  fi
   echo "$state: $error" > "$file"
-  echo "kafka-node: step $1 failed: $error" >&2
+  log "step $1 failed: $error"
   return 1
 }
 
 # Prints STEP:STATE for each step that has started.
-list_steps() { (cd $STATES && grep -H . $STEPS) 2> /dev/null || true; }
+list_steps() {
+  local step
+  for step in $STEPS; do
+    if [ -e "$STATES/$step" ]; then
+      echo "$step:$(< "$STATES/$step")"
+    fi
+  done
+}

@@ -1,5 +1,7 @@
 #!/bin/bash
-describe_users() { tool kafka-configs --bootstrap-server $BOOTSTRAP --describe --entity-type users; }
+describe_users() {
+  tool kafka-configs --bootstrap-server $BOOTSTRAP --describe --entity-type users
+}
 
 # Stores a user's password in Kafka. The password is passed on standard input, because any user of the instance can read arguments.
 create_user() {

@@ -1,16 +1,33 @@
 #!/bin/bash
-# Starts the companion services.
+# Starts the companion services. If you run this step, it also applies an edit of the broker.
 step_services() {
-  local name text problems=''
-  text=$(compose config --services)
+  local names name output problems=''
+  require_kafka
+  if [ -z "${IN_RUNNER-}" ]; then
+    compose_up $BROKER_SERVICES
+  fi
+  names=$(compose config --services)
   # Start the services one at a time, so that an image that can't be pulled does not block the other services.
-  for name in $text; do
-    ! has_word "$BROKER_SERVICES" "$name" || continue
-    # Compose also starts what a service depends on. So pull first, and continue only if nobody has stopped Kafka: `docker top`
-    # fails for a stopped container. Without --no-recreate, the pull would leave an edited broker stopped.
-    text=$({ compose_up --no-start --no-recreate "$name" && xargs -n 1 docker top <<< $BROKER_SERVICES > /dev/null &&
-      compose_up "$name"; } 2>&1) || problems+=" $name (${text##*$'\n'})"
-    echo "$text"
+  for name in $names; do
+    if has_word "$BROKER_SERVICES" "$name"; then
+      continue
+    fi
+    output=$(once "$name" start_companion "$name" 2>&1) || problems+=" $name (${output##*$'\n'})"
+    echo "$output"
   done
   [ -z "$problems" ] || fail "could not start$problems"
+}
+
+# Compose also starts what a service depends on, and somebody may stop Kafka during the pull.
+start_companion() {
+  pull_images "$1" || return
+  require_kafka
+  compose_up "$1"
+}
+
+require_kafka() {
+  local name
+  for name in $BROKER_SERVICES; do
+    is_running "$name" || fail "$name is not running."
+  done
 }

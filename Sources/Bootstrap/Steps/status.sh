@@ -1,63 +1,114 @@
 #!/bin/bash
-# Prints the node's status, and succeeds if no problem is found.
+# show_status [--json]: prints the node's status, and succeeds if no problem is found.
 show_status() {
-  local brokers up=true problems text steps
-  brokers=$(list_brokers) || up=false
-  problems=$(find_problems 2>&1) || true
-  text=$(describe_node 2>&1) || true
+  local brokers is_up=true problems text
+  brokers=$(list_brokers) || is_up=false
+  problems=$(find_problems $is_up 2>&1) || true
+  text=$(describe_node "$brokers" "$problems" 2>&1) || true
   if [ "$1" = --json ]; then
-    text=$(to_json 's/.*/"&"/' <<< "$text")
-    steps=$(list_steps | to_json 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/')
-    text="{\"up\": $up, \"sees\": [${brokers// /, }], \"steps\": {$steps}, \"text\": [$text]}"
+    print_json $is_up "$brokers" "$text"
+  else
+    echo "$text"
   fi
-  echo "$text"
   [ -z "$problems" ]
 }
 
-# to_json EXPRESSION: escapes each line, applies the sed expression to it, and joins the lines with commas.
-to_json() { sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g' | sed -E "$1" | paste -sd ,; }
+# print_json IS_UP BROKERS TEXT
+print_json() {
+  local steps text
+  steps=$(list_steps | escape_json | sed -E 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/' | paste -sd ,)
+  text=$(echo "$3" | escape_json | sed 's/.*/"&"/' | paste -sd ,)
+  echo "{\"up\": $1, \"sees\": [${2// /, }], \"steps\": {$steps}, \"text\": [$text]}"
+}
 
+escape_json() {
+  sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g'
+}
+
+# describe_node BROKERS PROBLEMS
 describe_node() {
-  echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${brokers:-none}"
-  echo "${problems:-healthy}"
-  if is_defined describe_certificates; then describe_certificates; fi
+  echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${1:-none}"
+  echo "${2:-healthy}"
+  describe_certificates # with renewal
   df -h / "$MOUNT"
   list_steps
-  (docker_runs 2> /dev/null; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
+  if is_docker_active; then
+    docker ps -a
+    docker logs -n 99 broker 2>&1 | grep -v $'^\tat ' | tail -n 9
+  fi
   journalctl -b -t kafka-node -n 20
 }
 
-# Runs in a subshell, so its variables need no `local`.
+# find_problems IS_UP: prints a line for each problem.
 find_problems() {
+  local name
   list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
-  for name in / "$MOUNT"; do
-    # Docker waits for the data volume, and with `identity: volume` the node has no host name until then.
-    mountpoint -q "$name" || { echo "$name is not mounted yet." && return; }
-    ! df "$name" | grep -qE '(9.|100)%' || echo "$name is full. Enlarge the volume."
+  if (($(measure pcent /) >= 90)); then
+    echo "/ is full. Enlarge the volume."
+  fi
+  check_file_system
+  # Docker waits for the data volume, and with `identity: volume` the node has no host name until then.
+  if ! mountpoint -q "$MOUNT"; then
+    echo "$MOUNT is not mounted yet."
+    return
+  fi
+  if (($(measure pcent "$MOUNT") >= 90)); then
+    echo "$FULL_MESSAGE"
+  fi
+  require_docker
+  check_certificates # with renewal
+  check_host_name
+  sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do
+    check_container "$name"
   done
-  docker_runs
-  if is_defined check_certificates; then check_certificates; fi
-  # Check that the host name resolves to this instance, not to the previous one. Skip public addresses, which do not appear on the
-  # instance's network interfaces. NAME is unset if clients connect by address.
-  read -r address _ < <(getent ahostsv4 "${NAME-localhost}") || true
-  [[ ! ${address:-10.} =~ ^(10|172|192)[.] || $(ip -o address) = *" $address/"* ]] ||
-    echo "$NAME resolves to ${address:-nothing}, not this instance."
-  sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do check_container "$name"; done
-  $up || { echo "this broker is not registered with the cluster." && return; }
-  { topics --describe | count_under_replicated || echo "partitions are unknown"; } |
-    sed 's/$/. Do not restart or replace a running broker./'
+  if [ "$1" = false ]; then
+    # The probe can't tell a broker that has not registered from one that is busy.
+    echo "this broker did not respond in time."
+    return
+  fi
+  {
+    check_ensemble # with ensemble
+    check_quorum # with quorum
+    topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown"
+  } | sed 's/$/. Do not restart or replace a running broker./'
 }
 
-# A container is healthy if it is running and Docker has not restarted it in the last minute. A one-time job is healthy once it has
-# succeeded.
+# Reports a host name that resolves to nothing, or to the previous instance. A public address does not appear on the instance's
+# network interfaces. NAME is unset if clients connect by address.
+check_host_name() {
+  local address
+  read -r address _ < <(getent ahostsv4 "${NAME-localhost}") || true
+  case $address in
+    '' | 10.* | 172.* | 192.*)
+      [[ $(ip -o address) = *" $address/"* ]] || echo "$NAME resolves to ${address:-nothing}, not this instance."
+      ;;
+  esac
+}
+
 check_container() {
   local status
   status=$(docker ps -a -f "name=^$1$" --format '{{.Status}}')
-  case "$status $(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)" in
-    *Paused* | Up*second*' '[1-9]*) ;;
-    # Status 137 is SIGKILL. Docker doesn't restart a container that it has killed itself, so the kernel probably did.
-    'Restarting (137)'*) status+='. Probably out of memory: use a smaller heap or a larger instance.type.' ;;
-    Up* | 'Exited (0)'*no | 'Exited (0)'*on-failure) return ;;
-  esac
+  if is_healthy "$1" "$status"; then
+    return
+  fi
+  # Status 137 is SIGKILL. Docker doesn't restart a container that it has killed itself, so the kernel probably did.
+  if [[ $status = 'Restarting (137)'* ]]; then
+    status+='. Probably out of memory: use a smaller heap or a larger instance.type.'
+  fi
   echo "container $1 is not up: ${status:-missing}"
+}
+
+# is_healthy CONTAINER STATUS
+is_healthy() {
+  local restarts policy
+  read -r restarts policy < <(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)
+  case $2 in
+    *Paused* | *unhealthy*) false ;;
+    # Up for less than a minute, which is fine unless Docker has restarted it.
+    Up*second*) [ "$restarts" = 0 ] ;;
+    Up*) true ;;
+    # A one-time job that has succeeded.
+    'Exited (0)'*) has_word 'no on-failure' "$policy" ;;
+    *) false ;;
+  esac
 }

@@ -7,7 +7,9 @@ work=/run/kafka-node.$$
 # Enters the temporary directory and loads the CA's private key and certificate. Writes the trusted CA certificates to ca.pem;
 # during a CA rotation there is more than one.
 use_ca() {
-  if [ "$PWD" = "$work" ]; then return; fi
+  if [ "$PWD" = "$work" ]; then
+    return
+  fi
   mkdir -m 700 "$work"
   trap 'rm -r "$work"' EXIT
   cd "$work"
@@ -15,16 +17,20 @@ use_ca() {
   print_ca | tr -d '\r\0' > authority.pem
   sed -n '/^-----BEGIN CERT/,/^-----END /p' authority.pem > ca.pem
   openssl pkey -noout -passin pass: -in authority.pem || fail "the CA has no private key in PEM format."
-  if is_defined check_pin; then check_pin; fi
+  check_pin # with ca-parameter
   # Only a signature proves that the writer had the CA's private key: an EC key file stores its public key, which anyone can copy.
   # The proof is needed even if nothing else will be signed, because passwords are derived from the same text.
   sign test 1 &> /dev/null || fail "the CA could not sign a certificate. Check its key, its expiry date and the clock: $(date -u)"
 }
 
 # Checks that this node can load the CA.
-step_authority() { use_ca; }
+step_authority() {
+  use_ca
+}
 
-new_key() { openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -pkeyopt ec_param_enc:named_curve; }
+new_key() {
+  openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -pkeyopt ec_param_enc:named_curve
+}
 
 # sign USER DAYS EXTENSION...: prints a new key and its certificate for a Kafka user.
 sign() {
@@ -40,7 +46,9 @@ sign() {
 # Prints the expiry date of the last signed certificate or of the CA, whichever is earlier.
 print_expiry() {
   local file
-  for file in certificate authority.pem; do date -d "$(openssl x509 -noout -enddate -in $file | cut -d = -f 2)" +%s; done |
+  for file in certificate authority.pem; do
+    date -d "$(openssl x509 -noout -enddate -in $file | cut -d = -f 2)" +%s
+  done |
     sort -n | head -n 1
 }
 
@@ -70,10 +78,10 @@ make_stores() {
   fi
   print_trust_store > "$directory/ca.jks"
   # Raise request.timeout.ms. Some tools wait only five seconds for the TLS handshake, which is too short for a JVM that has just
-  # started.
+  # started. kafka-leader-election rejects more than its own limit of 30 seconds.
   cat > "$directory/client.properties" << PROPERTIES
 security.protocol=SSL
-request.timeout.ms=60000
+request.timeout.ms=30000
 ssl.keystore.type=PKCS12
 ssl.keystore.location=/etc/kafka/secrets/node.p12
 ssl.keystore.password=$KEY_STORE_PASSWORD
@@ -91,7 +99,11 @@ PROPERTIES
 make_key_store() {
   local name addresses=''
   for name in "${@:3}"; do
-    if [[ $name =~ ^[0-9.]+$|: ]]; then addresses+=,IP:$name; else addresses+=,DNS:$name; fi
+    if [[ $name =~ ^[0-9.]+$|: ]]; then
+      addresses+=,IP:$name
+    else
+      addresses+=,DNS:$name
+    fi
   done
   sign "$1" 365 "extendedKeyUsage=$2" "subjectAltName=${addresses#,}" > node.pem
   cat node.pem ca.pem | openssl pkcs12 -export -name node -passout env:KEY_STORE_PASSWORD $KEY_STORE_OPTIONS
@@ -103,11 +115,10 @@ print_trust_store() {
 import hashlib, os, re, ssl, struct, sys
 
 certificates = re.findall("-----BEGIN.*?END CERTIFICATE-----", open("ca.pem").read(), re.DOTALL)
-store = struct.pack(">III", 0xFEEDFEED, 2, len(certificates))
-for number, text in enumerate(certificates):
-    certificate = ssl.PEM_cert_to_DER_cert(text)
-    # A JKS entry header: entry type, alias (3 characters), date (zero), certificate type (5 characters) and length.
-    store += struct.pack(">IH3sQH5sI", 2, 3, b"%03d" % number, 0, 5, b"X.509", len(certificate)) + certificate
+certificates = enumerate(map(ssl.PEM_cert_to_DER_cert, certificates))
+# A JKS entry header: entry type, alias (3 characters), date (zero), certificate type (5 characters) and length.
+entries = [struct.pack(">IH3sQH5sI", 2, 3, b"%03d" % number, 0, 5, b"X.509", len(der)) + der for number, der in certificates]
+store = struct.pack(">III", 0xFEEDFEED, 2, len(entries)) + b"".join(entries)
 password = os.environ["KEY_STORE_PASSWORD"].encode("utf-16-be")
 sys.stdout.buffer.write(store + hashlib.sha1(password + b"Mighty Aphrodite" + store).digest())
 PYTHON

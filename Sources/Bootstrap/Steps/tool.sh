@@ -2,17 +2,18 @@
 # Implements `kafka-node tool NAME ...`. It adds the broker's address and the client settings to the tool's arguments, unless the
 # arguments already name a server.
 run_tool() {
-  local servers=--bootstrap-server words=1
+  local option=--bootstrap-server words=1
+  rename_settings_option "${1-}" # with tool-settings
   case ${1-} in
     kafka-acls | kafka-broker-* | kafka-configs | kafka-*-groups | kafka-*-records | kafka-features | kafka-log-dirs) ;;
     kafka-*-quorum | kafka-*-partitions | kafka-topics | kafka-console-consumer | kafka-leader-election) ;;
-    kafka-console-producer) servers=${PRODUCER_OPTION-$servers} ;;
+    kafka-console-producer) option=${PRODUCER_OPTION-$option} ;;
     # kafka-cluster expects its subcommand before any options.
     kafka-cluster) words=2 ;;
-    *) servers='' ;;
+    *) option='' ;;
   esac
-  if [ "$servers" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
-    set -- "${@:1:words}" $servers $BOOTSTRAP "${@:words + 1}"
+  if [ "$option" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
+    set -- "${@:1:words}" $option $BOOTSTRAP "${@:words + 1}"
   fi
   tool "$@"
 }

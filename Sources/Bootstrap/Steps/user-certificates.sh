@@ -6,7 +6,9 @@ step_user-certificates() {
   umask 077
   for name in $(list_users); do
     file=$KEYS/users/$name.pem
-    if is_current "$file" &> /dev/null; then continue; fi
+    if is_current "$file" &> /dev/null; then
+      continue
+    fi
     use_ca
     sign "$name" 90 extendedKeyUsage=clientAuth > user.pem
     cp user.pem "$file"

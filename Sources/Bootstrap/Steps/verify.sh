@@ -1,9 +1,10 @@
 #!/bin/bash
-# Waits until the broker is registered with the cluster.
+# Waits until the broker responds as a member of the cluster.
 step_verify() {
   until list_brokers; do
-    ((SECONDS < 90)) || fail "this broker is not registered with the cluster." \
-      "$(check_container broker | grep memory || echo Check that a majority of the quorum is up.)"
+    if ((SECONDS >= 90)); then
+      fail "this broker did not respond in time." ${PEERS+Check that a majority of the quorum is up.} "$(check_container broker)"
+    fi
     sleep 5
   done
 }

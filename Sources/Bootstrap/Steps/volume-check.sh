@@ -1,4 +1,12 @@
 #!/bin/bash
-# Runs before Docker starts. Fails if both the data volume and a copy of it are attached, because the wrong one may be mounted.
-# Skips the check while containers are running (each has a containerd-shim process). claim.sh has its own version.
-check_volume() { pgrep containerd-shim || find_by_uuid; }
+# Runs before Docker starts. After a power loss, Docker restarts the containers before any boot step has run.
+check_volume() {
+  check_claim # with claim
+  # This fails if a copy of the data volume is attached, because the wrong one may be mounted. That is too late if containers are
+  # running, each of which has a containerd-shim process.
+  pgrep containerd-shim || find_by_uuid
+  if is_volume_mounted; then
+    has_free_space || fail "$FULL_MESSAGE"
+    lock_if_blank # with blank
+  fi
+}

@@ -1,5 +1,7 @@
 #!/bin/bash
-describe_users() { configure_users --describe; }
+describe_users() {
+  configure_users --describe
+}
 
 # Stores a user's salted password hash directly in ZooKeeper, and notifies the brokers. Up to Confluent Platform 6.0, brokers have
 # no API for this. Don't use kafka-configs: it takes the password as an argument, which any user of the instance could read.
@@ -11,7 +13,9 @@ create_user() {
     zookeeper_shell | grep -xF "$hash" > /dev/null
 }
 
-remove_user() { configure_users --alter --entity-name "$1" --delete-config SCRAM-SHA-512; }
+remove_user() {
+  configure_users --alter --entity-name "$1" --delete-config SCRAM-SHA-512
+}
 
 configure_users() {
   tool env KAFKA_OPTS=-Djava.security.auth.login.config=/etc/kafka/secrets/jaas.conf \

@@ -31,3 +31,11 @@ package enum BrokerIdentity: String, Sendable, CaseIterable {
   /// The instance reads its broker id from a tag on the data volume.
   case volume
 }
+
+/// The forms of user-data, from the smallest capacity to the largest.
+package enum UserDataForm: String, Sendable, CaseIterable {
+  case text
+  case gzip
+  /// gzip, with a bundle that nodes download.
+  case bundle
+}

@@ -84,10 +84,9 @@ extension Release {
   ///
   /// A patch release that is newer than the catalog is also accepted, if its release line is known.
   package static func named(_ version: String) -> Release? {
-    let numbers = version.bytewise.split(separator: ".").compactMap { Int($0) }
-    guard numbers.count == 3, Version(numbers[0], numbers[1], numbers[2]).text == version else { return nil }
-    let line = ReleaseLine.all.first { $0.major == numbers[0] && $0.minor == numbers[1] }
-    return line.flatMap { $0.patches.lowerBound <= numbers[2] ? Release($0, patch: numbers[2]) : nil }
+    guard let number: Version = Version(version) else { return nil }
+    let line = ReleaseLine.all.first { $0.major == number.major && $0.minor == number.minor }
+    return line.flatMap { $0.patches.lowerBound <= number.patch ? Release($0, patch: number.patch) : nil }
   }
 
   /// Whether an image needs an enterprise license, regardless of its registry.

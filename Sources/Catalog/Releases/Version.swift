@@ -1,3 +1,5 @@
+import Text
+
 /// The version of a release, such as 7.9.6.
 package struct Version: Sendable, Hashable, Comparable {
   package let major: Int
@@ -8,6 +10,14 @@ package struct Version: Sendable, Hashable, Comparable {
     self.major = major
     self.minor = minor
     self.patch = patch
+  }
+
+  /// Parses the dotted form.
+  package init?(_ text: String) {
+    let numbers: [Int] = text.bytewise.split(separator: ".").compactMap { Int($0) }
+    guard numbers.count == 3 else { return nil }
+    self.init(numbers[0], numbers[1], numbers[2])
+    if self.text != text { return nil }
   }
 
   package static func < (left: Version, right: Version) -> Bool {

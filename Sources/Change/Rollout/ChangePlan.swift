@@ -67,6 +67,7 @@ package struct ChangePlan: Sendable {
     package let action: Action
     /// The services, files and settings that change on these nodes.
     package let parts: [Part]
+    var lacksDataFix: Bool = false
   }
 
   /// The output directory, as shown to the user.
@@ -120,7 +121,9 @@ package struct ChangePlan: Sendable {
         if let place = groups.firstIndex(where: { $0.action == action && $0.parts == parts }) {
           groups[place].brokers.append(node.id)
         } else {
-          groups.append(Group(brokers: [node.id], action: action, parts: parts))
+          groups.append(
+            Group(brokers: [node.id], action: action, parts: parts, lacksDataFix: change?.lacksDataFix == true)
+          )
         }
       }
     }
@@ -260,6 +263,7 @@ extension ChangePlan.Group {
     let parts = formattedList(parts.map(\.text))
     return switch action {
     case .launch: "new"
+    case .nothing where lacksDataFix: "no restart is needed, but only a new instance gets the fixes that protect data"
     case .nothing where parts.isEmpty: "nothing to do; nothing on the running instance changes"
     case .nothing: "nothing to do now; instances launched later get the new \(parts)"
     case .users: "the change to \(parts) needs no restart, but must be applied"

@@ -22,6 +22,8 @@ package struct NodeChange: Hashable, Sendable {
   private var waiting: [ChangePlan.Part] = []
   /// Whether the node's containers predate the restrictions of kafka-cloud-init 0.3, and keep running without them.
   private(set) var lacksRestrictions = false
+  /// Whether the node keeps running without a `NodeFix`.
+  var lacksDataFix: Bool = false
 
   /// Compares a node's previous and new configuration.
   /// - Parameters:

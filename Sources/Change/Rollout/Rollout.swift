@@ -1,3 +1,5 @@
+import Bootstrap
+import Catalog
 package import Cluster
 package import Diagnostics
 import Services
@@ -58,6 +60,9 @@ package struct Rollout: Sendable {
     let deployment = state?.deployment
     let oldFiles = Dictionary((deployment?.nodes ?? []).map { ($0.id, $0.composeFile) }) { first, _ in first }
     let acls = cluster.aclsFile
+    // The oldest output has no version.
+    let program: Version = deployment?.manifest.text("program").flatMap(Version.init) ?? Version(0, 0, 0)
+    let fixes: [NodeFix] = NodeFix.all(of: cluster).filter { $0.version > program }
     for node in nodes {
       var entry = node.manifestEntry
       var hashes = AcceptedHashes(launch: node.launchHash, composeFile: node.composeFile, acls: acls)
@@ -66,6 +71,7 @@ package struct Rollout: Sendable {
       {
         var change = NodeChange(composeFile: (oldFile, newFile), facts: (oldEntry, entry))
         if order.relocatedBrokers.contains(node.id) { change.addNewZone() }
+        change.lacksDataFix = !fixes.isEmpty && change.action != .replacement
         changes[node.id] = change
         // A node keeps running its current boot steps until its instance is replaced.
         if change.action != .replacement { entry[NodeEntry.stepsKey] = oldEntry[NodeEntry.stepsKey] }
@@ -80,7 +86,25 @@ package struct Rollout: Sendable {
       acceptedHashes[node.id] = hashes
       manifestEntries[node.id] = entry
     }
-    if let state { reportSecurityFixes(in: state.directory, into: &diagnostics) }
+    guard let state else { return }
+    report(fixes, in: state.directory, into: &diagnostics)
+    reportSecurityFixes(in: state.directory, into: &diagnostics)
+  }
+
+  /// Warns once, when this version first renders the cluster: the files don't show which instances are replaced later.
+  private func report(_ fixes: [NodeFix], in directory: String, into diagnostics: inout DiagnosticCollector) {
+    let brokers: [Int] = changes.filter(\.value.lacksDataFix).keys.sorted()
+    if brokers.isEmpty { return }
+    let script: String = ChangePlan.script(in: directory)
+    diagnostics.warning(
+      .dataFixPending,
+      "\(directory), \(ChangePlan.Group.name(of: brokers)): running instances lack fixes that protect data. Without them, "
+        + fixes.map(\.risk).joined(separator: "; "),
+      at: nil,
+      help:
+        "paste the new user-data or run `\(script) launch`, then replace one instance at a time and keep its data volume. "
+        + "`\(script) status` lists the instances that still lack a fix"
+    )
   }
 
   /// Reports the security fixes that `roll` doesn't bring to running nodes, because they would need a restart or a new instance.

@@ -33,15 +33,59 @@ extension Cluster {
     return .seconds(7 * 86_400)
   }
 
-  /// Usable capacity in GiB, after replication.
-  package var capacity: Int { nodes.count * data.volume.size.value / defaultReplicationFactor }
+  /// The share of a data volume that records can fill before the node stops the broker.
+  ///
+  /// The node stops it at 98%, the reserve takes 5% (room.sh), and XFS about 1%.
+  private static let usableShare: Double = 0.92
+  /// The part of the usable space that estimates leave free, in percent.
+  package static let marginPercent: Int = 20
+  /// The number of partitions that estimates assume if the profile declares fewer.
+  private static let minPartitionCount: Int = 10
+
+  /// The number of partitions whose open segments the estimates include.
+  package var estimatedPartitionCount: Int { max(Self.minPartitionCount, topics.map(\.partitions.value).reduce(0, +)) }
+
+  /// The bytes that records can fill, after replication.
+  private var usableSpace: Double {
+    Double(nodes.count * data.volume.size.value) * 1_073_741_824 * Self.usableShare / Double(defaultReplicationFactor)
+  }
+
+  /// What the partitions can hold beyond their retention, because Kafka deletes only whole segments.
+  ///
+  /// That is one segment each, which is closed when it reaches its size or its age. The defaults are 1 GiB and one week (Kafka
+  /// documentation, "Broker Configs", `log.segment.bytes` and `log.roll.hours`).
+  private var openSegments: (bytes: Double, seconds: Double) {
+    func value(_ name: String) -> Double? {
+      brokerProperties.last { $0.name.value == name }.flatMap { Double($0.value.value) }
+    }
+    let size: Double = value("log.segment.bytes") ?? 1_073_741_824
+    // Count the topics that set their own size with the difference.
+    let difference: Double = topics.reduce(0) { sum, topic in
+      sum + Double(topic.partitions.value) * ((topic["segment.bytes"].flatMap { Double($0.value) } ?? size) - size)
+    }
+    return (
+      Double(estimatedPartitionCount) * size + difference,
+      value("log.roll.ms").map { $0 / 1000 } ?? (value("log.roll.hours") ?? 168) * 3600
+    )
+  }
+
+  /// The bytes of records within their retention that fit beside the open segments and the margin, after replication.
+  private var retainedBytes: Double {
+    let space: Double = usableSpace * Double(100 - Self.marginPercent) / 100
+    guard case .seconds(let seconds) = retention else { return space }
+    let kept: Double = Double(max(seconds, 1))
+    return max(space - openSegments.bytes, space * kept / (kept + openSegments.seconds))
+  }
+
+  /// `retainedBytes` in GiB.
+  package var capacity: Int { Int((retainedBytes / 1_073_741_824).rounded()) }
 
   /// The highest average write rate that the whole cluster can sustain, in bytes per second.
   ///
   /// Both disk space and throughput limit the rate. The value is nil if retention is unlimited.
   package var averageRate: Int? {
     guard case .seconds(let seconds) = retention else { return nil }
-    return min((capacity << 30) / max(seconds, 1), throughputLimits[0].rate)
+    return min(Int(retainedBytes / Double(max(seconds, 1))), throughputLimits[0].rate)
   }
 
   /// The write rate that the data volumes sustain, and what warns before they fill up, as the end of a sentence.
@@ -54,7 +98,8 @@ extension Cluster {
       return "hold \(capacity) GiB of records, which never expire by default; \(alarms)"
     }
     let speed: String = rate < 1000 ? "\(rate) B/s" : "\(rate / 1000) kB/s"
-    return "sustain writes of \(speed) with the default retention of \(duration(seconds: seconds)); \(alarms)"
+    return
+      "sustain writes of \(speed) with the default retention of \(duration(seconds: seconds)) and a margin of \(Self.marginPercent)%; \(alarms)"
   }
 
   /// The projected usage of the data volumes at a given write rate.
@@ -69,10 +114,10 @@ extension Cluster {
   ///
   /// `neededSize` is the size per volume in GiB that leaves 20% free, or nil if retention is unlimited.
   package func diskUsageForecast(at rate: Int) -> (DiskUsageForecast, neededSize: Int?) {
-    let room = Double(capacity) * 1_073_741_824
-    let secondsUntilFull = Int(min(room / Double(rate), 1e15))
+    let secondsUntilFull = Int(min(usableSpace / Double(rate), 1e15))
     guard case .seconds(let kept) = retention else { return (.full(afterSeconds: secondsUntilFull), nil) }
-    let share = Double(rate) * Double(kept) / room
+    let open: Double = min(openSegments.bytes, Double(rate) * openSegments.seconds)
+    let share = (Double(rate) * Double(kept) + open) / usableSpace
     let needed = Int(min((Double(data.volume.size.value) * share / 0.8).rounded(.up), 1e15))
     return (
       share < 1 ? .steady(percent: Int((share * 100).rounded(.up))) : .full(afterSeconds: secondsUntilFull), needed
@@ -81,7 +126,11 @@ extension Cluster {
 
   /// The `bootstrap.servers` value for a listener, limited to the first `most` brokers.
   package func bootstrapServers(_ listener: Listener, limit most: Int = .max) -> String {
-    nodes.prefix(most).map { node in
+    bootstrapServers(listener, of: nodes.prefix(most))
+  }
+
+  package func bootstrapServers(_ listener: Listener, of nodes: some Sequence<ClusterNode>) -> String {
+    nodes.map { node in
       // If the listener advertises an address from instance metadata, that address is unknown until boot. Use the
       // node's host name instead, which reaches the same instance.
       let host = if case .name(let name) = listener.advertisedHost(on: node) { name } else { node.host }

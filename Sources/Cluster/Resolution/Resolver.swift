@@ -93,6 +93,7 @@ struct Resolver {
       hasLifecycleHook: profile.delivery.hasLifecycleHook?.value
         ?? (dataVolume.isClaimed.value && profile.instance.instanceProfile == nil
           && profile.delivery.methods.contains { $0.value == .terraform }),
+      requestedForm: profile.delivery.userDataForm,
       alarmReceiver: profile.alarms.flatMap { alarms in
         alarms.email.map { .email($0.value) } ?? alarms.topic.map { .topic($0.value) }
       },

@@ -48,8 +48,9 @@ extension ClusterReadme {
       fails. If the volume has another device name, detach it and attach it as `\(cluster.data.device)`. On the instance, run \
       `sudo kafka-node status`.
 
-      If the data volume is full, enlarge it. Or stop all producers, delete `\(cluster.data.mount.value)/reserve` so that Kafka can start, and \
-      lower the topics' `retention.ms` with `sudo kafka-node tool kafka-configs`.
+      ## If the data volume is full
+
+      \(fullVolume(of: cluster))
 
       \(diagram)
 

@@ -30,6 +30,8 @@ package enum ClusterReadme {
   ) -> String {
     let recipe = PasteRecipe(cluster: cluster, directory: directory)
     let reference = [
+      details("If a data volume is full", fullVolume(of: cluster)),
+      details("If a data volume is lost", lostVolume(of: cluster)),
       details("Nodes", nodes(of: cluster, encodings)),
       details("Ports", ports(of: cluster, otherPorts)),
       details("Host names", names(of: cluster)),
@@ -140,14 +142,13 @@ package enum ClusterReadme {
   /// How to check that the encoded part of the user-data is the readable file beside it.
   static func review(of cluster: Cluster, _ encodings: [Encoding]) -> String {
     let file = "DIRECTORY/\(cluster.nodeGroups[0].directoryName)/user-data"
-    if encodings[0].isCompressed {
-      return """
-        `user-data.yaml` is the text of the gzip file. This prints nothing if they match:
+    let ofGzip: String = """
+      `user-data.yaml` is the text of the gzip file. This prints nothing if they match:
 
-            \(encodings[0] == .gzip ? "gunzip < \(file).gz" : "base64 --decode < \(file).gz.base64 | gunzip") | diff - \(file).yaml
-        """
-    }
-    return """
+          \(encodings[0] == .gzip ? "gunzip < \(file).gz" : "base64 --decode < \(file).gz.base64 | gunzip") | diff - \(file).yaml
+      """
+    if cluster.userDataFormat.isCompressed { return ofGzip }
+    return (encodings[0].isCompressed ? "\(ofGzip)\n\n" : "") + """
       To fit EC2's limit, the user-data has [`support.sh`](support.sh) as one encoded line, without comments or indentation. This prints \
       nothing if they match:
 
@@ -215,7 +216,7 @@ package enum ClusterReadme {
     let formatting =
       switch cluster.data.format {
       case .ifUnused:
-        "An unused volume is formatted as XFS. If the disk has another file system or other recognizable data, the boot stops and the disk "
+        "An unused volume is formatted as XFS. If samples of the disk show another file system or other recognizable data, the boot stops and the disk "
           + "is left untouched. Encrypted or compressed data without a header looks unused; `data: {format: never}` protects it."
       case .never:
         "A new volume is formatted only when you run `sudo kafka-node format` on its node; until then, the boot waits."

@@ -184,6 +184,13 @@ package enum Schema {
         """
     ),
     Key(
+      "user_data_form",
+      .choice(of: UserDataForm.self),
+      example: "gzip",
+      description: "the first [form of user-data](node.md#forms-of-user-data) to try",
+      ifOmitted: "the form of the running cluster, or else `text`"
+    ),
+    Key(
       "identity",
       .choice(of: BrokerIdentity.self),
       default: "fixed",

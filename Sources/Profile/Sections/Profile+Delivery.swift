@@ -74,6 +74,7 @@ extension Profile {
     package let hostedZone: Located<String>?
     /// Whether the Auto Scaling groups wait until a new broker is in sync; nil for the default.
     package let hasLifecycleHook: Located<Bool>?
+    package let userDataForm: UserDataForm?
     package let network: Network
   }
 
@@ -100,6 +101,7 @@ extension Reader {
       identity: choiceOrDefault("identity", in: top, as: BrokerIdentity.self),
       hostedZone: section("route53", in: top).flatMap { text("zone_id", in: $0) },
       hasLifecycleHook: boolean("lifecycle_hook", in: top),
+      userDataForm: choice("user_data_form", in: top, as: UserDataForm.self)?.value,
       network: network(in: top)
     )
   }

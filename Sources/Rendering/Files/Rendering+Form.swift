@@ -20,6 +20,25 @@ extension Rendering {
     )
   }
 
+  func reportOmittedCode(into diagnostics: inout DiagnosticCollector) {
+    let omitted: [String] = cluster.omittedCode
+    if omitted.isEmpty { return }
+    let remedy: String =
+      if cluster.waitsForBundle {
+        "shorten `cloud_config` or the files of your own services"
+      } else if cluster.userDataFormat.isCompressed {
+        "set `user_data_form: bundle`; the nodes then download code from Parameter Store"
+      } else {
+        "set `user_data_form: gzip`; if you paste the user-data, you then paste user-data.gz.base64"
+      }
+    diagnostics.warning(
+      .codeOmitted,
+      "to fit EC2's size limit, the user-data leaves out \(formattedList(omitted))",
+      at: cluster.location,
+      help: remedy
+    )
+  }
+
   /// Reports that the user-data has another form than the files in the output directory.
   ///
   /// `exists` looks up a path in that directory. The files alone decide, so this also covers a draft and the output of any release.

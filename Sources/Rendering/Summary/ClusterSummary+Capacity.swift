@@ -11,7 +11,11 @@ extension ClusterSummary {
       topic["retention.ms"].flatMap { Int($0.value) }.map { $0 < 0 || $0 > cluster.retention.milliseconds } ?? false
     }
     let topics = longer.count > 3 ? "\(longer.count) topics" : formattedList(longer.map(\.name.value))
-    return [space] + (rate.map { [diskUsageForecast(at: $0)] } ?? [])
+    let basis: String =
+      "that leaves a margin of \(Cluster.marginPercent)%, after the reserve"
+      + (cluster.retention == .forever
+        ? "" : " and an open segment for each of \(cluster.estimatedPartitionCount) partitions")
+    return [space, basis] + (rate.map { [diskUsageForecast(at: $0)] } ?? [])
       + (longer.isEmpty
         ? [] : ["the volumes will fill up sooner than estimated, because of the longer retention of \(topics)"])
   }

@@ -12,7 +12,7 @@ package enum KRaft {
     /// This listener's entry in the `listeners` property, such as `CONTROLLER://:9093`.
     ///
     /// The empty host binds all addresses. Don't write `0.0.0.0` instead: release 7.9.0 rejects it (KAFKA-18281).
-    var listenersEntry: String { "\(name)://:\(port)" }
+    package var listenersEntry: String { "\(name)://:\(port)" }
     /// The entry in `listener.security.protocol.map`.
     var protocolMapEntry: String { "\(name):\(securityProtocol.rawValue)" }
   }
@@ -124,7 +124,7 @@ extension ClusterContext {
   /// The cluster's controller listeners, or an empty list if the cluster has no controllers.
   ///
   /// Brokers and controllers connect to the first listener in the list.
-  var controllerListeners: [KRaft.Listener] {
+  package var controllerListeners: [KRaft.Listener] {
     mode == .kraft || migration != nil ? KRaft.listeners(isSecured: isSecured, plaintext) : []
   }
 

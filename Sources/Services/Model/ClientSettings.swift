@@ -21,8 +21,12 @@ package struct ClientSettings: Sendable {
 
   /// The arguments that follow `--bootstrap-server` when a Kafka tool runs in the broker's container.
   package var bootstrap: String {
-    securityProtocol.usesTLS
-      ? "\(bootstrapServers) --command-config \(Certificate.path)/client.properties" : "localhost:\(port)"
+    bootstrap(servers: securityProtocol.usesTLS ? bootstrapServers : "localhost:\(port)")
+  }
+
+  /// The same for other servers.
+  package func bootstrap(servers: String) -> String {
+    servers + (securityProtocol.usesTLS ? " --command-config \(Certificate.path)/client.properties" : "")
   }
 
   /// The environment variables for a service's bootstrap servers and TLS settings; each name starts with `prefix`.

@@ -51,7 +51,7 @@ package struct ClusterNode: Sendable {
 
   package var architecture: Architecture { InstanceType.architecture(of: instanceType.value) }
   /// Whether one process is both broker and controller (combined mode).
-  var isBrokerController: Bool { controllerID == id }
+  package var isBrokerController: Bool { controllerID == id }
 }
 
 extension [ClusterNode] {

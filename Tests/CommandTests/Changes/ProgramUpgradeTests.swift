@@ -35,7 +35,7 @@ import Testing
     #expect(gzip.contains("use output/shop/broker-ID/user-data.gz.base64 and select"))
     #expect(try !render(scratch, topics: 21).errors.contains("changes from"))
     #expect(try render(scratch, topics: 600).errors.contains("run `cluster.sh upload-bundle` first"))
-    #expect(try render(scratch).errors.contains("use output/shop/broker-ID/user-data.yaml and clear"))
+    #expect(try render(scratch).errors.contains("use output/shop/broker-ID/user-data.yaml and clear") == !draft.isEmpty)
   }
 
   @Test func `a role of the user's own is told about a new bundle`() throws {

@@ -23,7 +23,7 @@ import Testing
     outcome.errors.split(separator: "\n").filter { line in
       line.contains(#/: (note|warning|error): /#)
         && !line.contains(
-          #/out of support|resolve to the old address|has no `(cluster_id|alarms)`|the security fixes since|user-data of .* changes from/#
+          #/out of support|resolve to the old address|has no `(cluster_id|alarms)`|the security fixes since|data-fix-pending|user-data of .* changes from/#
         )
     }
   }
@@ -40,7 +40,8 @@ import Testing
     let outcome = try check(profile, by: commit)
     #expect(outcome.status == 0)
     for line in diagnostics(outcome) where !line.contains("note: `runcmd` waits") {
-      #expect(line.hasPrefix("kafka-cloud-init: note: output/\(profile), \(brokers): nothing to do"), "\(line)")
+      #expect(line.hasPrefix("kafka-cloud-init: note: output/\(profile), \(brokers): "), "\(line)")
+      #expect(line.contains(/: (nothing to do|no restart is needed)/), "\(line)")
     }
   }
 
@@ -77,6 +78,21 @@ import Testing
     let render = "rm output/launched/{cluster.sh,launched-in}; \"$PROGRAM\" render profiles/launched.yaml"
     #expect(try scratch.shell("cd released; \(render)").status == 0)
     #expect(try scratch.read("released/output/launched/cluster.json").contains("may_be_launched_manually") == isMarked)
+  }
+
+  @Test(arguments: [("a0ca915", "prod", true), ("a0ca915", "dev", false)])
+  func `a fix that protects data is reported once, if the cluster needs it`(
+    commit: String,
+    name: String,
+    isNeeded: Bool
+  )
+    throws
+  {
+    let scratch = try released(commit)
+    let first = try scratch.run(["render", "profiles/\(name).yaml"], in: "released")
+    #expect(first.status == 0 && first.errors.contains("a blank volume can erase all replicas") == isNeeded)
+    #expect(first.output.contains("nothing to do") != isNeeded, "\(first.output)")
+    #expect(try !scratch.run(["render", "profiles/\(name).yaml"], in: "released").errors.contains("data-fix-pending"))
   }
 
   @Test func `security fixes that need a new instance are reported`() throws {

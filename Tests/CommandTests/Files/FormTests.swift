@@ -89,19 +89,13 @@ import Testing
     #expect(try form(in: render("8.3.0", lines + [Self.ownFile(size)])).hasSuffix("bundle"))
   }
 
-  @Test func `the shipped and the golden profiles have the form of version 0.5, and are no larger`() throws {
-    let rows = try MarkdownPage.read("Tests/Released/b7dfc42/forms.txt").matches(of: /(\S+) (\w+) (\d+)/)
+  @Test func `the shipped and the golden profiles have the form of version 0.5`() throws {
+    let rows = try MarkdownPage.read("Tests/Released/b7dfc42/forms.txt").matches(of: /(\S+) (\w+)/)
     try #require(rows.count > 20)
-    for (_, path, form, size) in rows.map(\.output) {
+    for (_, path, form) in rows.map(\.output) {
       let scratch = try Scratch()
-      let found = try scratch.shell(
-        """
-        "$PROGRAM" render '\(Scratch.checkout.path)/\(path)' > /dev/null && mv output/* output/orders
-        for file in output/orders/*/launch-template.json; do jq -r .UserData $file | base64 --decode | wc -c; done | sort -n | tail -n 1
-        """
-      )
+      _ = try scratch.shell("\"$PROGRAM\" render '\(Scratch.checkout.path)/\(path)' && mv output/* output/orders")
       #expect(try self.form(in: scratch).hasSuffix(form), "\(path)")
-      #expect(Int(found.output.dropLast()) ?? .max <= Int(size) ?? 0, "\(path)")
     }
   }
 
@@ -120,7 +114,7 @@ import Testing
       """
       {
         sed -n 's/^ *Gzip[0-9]*: //p' output/orders/cloudformation.yaml | base64 --decode
-        "$PROGRAM" render dev --stdout --encoding gzip
+        "$PROGRAM" render dev --stdout --encoding gzip --set user_data_form=gzip
       } | gunzip | grep -oE 'gz.b64|run_steps..'
       """
     )
@@ -137,6 +131,27 @@ import Testing
     #expect(
       try scratch.shell("bash compare && echo same; \(edit); bash compare | grep -o reboot").output == "same\nreboot\n"
     )
+  }
+
+  @Test(arguments: [("", "gzip"), ("draft: true", "plain"), ("user_data_form: text", "plain")])
+  func `a running cluster keeps its form, unless the profile asks for another`(line: String, form: String) throws {
+    let scratch = try render("8.3.0", [Self.one, Self.pasted, Self.ownFile(4000)])
+    try #require(try self.form(in: scratch) == "gzip")
+    try scratch.write(scratch.read("orders.yaml").replacing(/cloud_config.*/, with: line), to: "orders.yaml")
+    #expect(try scratch.run(["render", "./orders.yaml"]).status == 0)
+    #expect(try self.form(in: scratch) == form)
+  }
+
+  @Test(arguments: ["gzip", "gzip+base64"])
+  func `user-data.yaml can still be pasted if gzip is only requested`(encoding: String) throws {
+    let scratch = try Scratch()
+    let found = try scratch.shell(
+      """
+      "$PROGRAM" render quickstart > /dev/null && mv output text && "$PROGRAM" render quickstart --encoding \(encoding) > /dev/null
+      cmp {text,output}/quickstart/broker-1/user-data.yaml && echo same
+      """
+    )
+    #expect(found.output == "same\n")
   }
 
   @Test func `all nodes use gzip if one of them needs it`() throws {

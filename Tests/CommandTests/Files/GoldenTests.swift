@@ -32,8 +32,8 @@ import Text
       let outcome = try scratch.run(
         ["render", Self.directory.appending(path: "\(name).yaml").path]
           + (FileManager.default.fileExists(atPath: upstream) ? ["--upstream", upstream] : [])
-          // Fix the encoding: user-data near EC2's limit could switch to gzip whenever a boot step gains a line.
-          + (name == "plain" ? [] : ["--encoding", "gzip+base64"])
+          // Fix the form: near EC2's limit, the layout could change whenever a boot step gains a line.
+          + (name == "plain" ? [] : ["--set", "user_data_form=gzip"])
       )
       try #require(outcome.status == 0, "\(outcome.errors)")
       var files = try scratch.tree("output/\(name)").filter { $0.value != Data("folder".utf8) }

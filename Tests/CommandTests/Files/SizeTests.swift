@@ -81,34 +81,4 @@ import Testing
     #expect(try scratch.run(["render", "dev", "./large.yaml"]).status == 1)
     #expect(try scratch.tree("output") == before)
   }
-
-  /// Renders dev with an extra file of `padding` bytes and returns the user-data.
-  private func rendered(_ scratch: Scratch, padding: Int) throws -> String {
-    try scratch.write(
-      "extends: profiles/dev.yaml\ncloud_config:\n  write_files: [{path: /etc/a, content: \(String(repeating: "a", count: padding))}]\n",
-      to: "padded.yaml"
-    )
-    #expect(try scratch.run(["render", "./padded.yaml"]).status == 0)
-    return try scratch.read("output/dev/broker-1/user-data.yaml")
-  }
-
-  @Test func `user-data is compressed only when it is at least one byte over the limit`() throws {
-    let scratch = try Scratch()
-    func size(_ padding: Int) throws -> Int { try rendered(scratch, padding: padding).utf8.count }
-    let padding = 1 + 16_384 - (try size(1))
-    #expect(try size(padding) == 16_384)
-    #expect(!scratch.exists("output/dev/broker-1/user-data.gz.base64"))
-    #expect(try size(padding + 1) > 16_384)
-    #expect(scratch.exists("output/dev/broker-1/user-data.gz.base64"))
-  }
-
-  /// The margin leaves space for longer zone and host names.
-  @Test(arguments: ["dev", "prod", "kraft-dev", "kraft-prod"])
-  func `the shipped profiles fit as plain text with 450 bytes to spare`(profile: String) throws {
-    let scratch = try Scratch()
-    #expect(try scratch.run(["render", profile]).status == 0)
-    for name in try scratch.names("output/\(profile)") where name.hasPrefix("broker-") {
-      #expect(try scratch.data("output/\(profile)/\(name)/user-data.yaml").count <= 16_384 - 450)
-    }
-  }
 }

@@ -228,6 +228,7 @@ Resources:
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip4]}
   Broker1Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     DependsOn:
@@ -301,6 +302,7 @@ Resources:
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip4]}
   Broker2Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     DependsOn:

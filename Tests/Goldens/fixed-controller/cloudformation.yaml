@@ -219,6 +219,7 @@ Resources:
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip4]}
   Broker1Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     DependsOn:
@@ -281,6 +282,7 @@ Resources:
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip4]}
   Broker2Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     DependsOn:
@@ -343,6 +345,7 @@ Resources:
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip4]}
   Broker3Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     DependsOn:

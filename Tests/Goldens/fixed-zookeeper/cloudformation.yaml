@@ -220,6 +220,7 @@ Resources:
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip4]}
   Broker1Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     DependsOn:
@@ -282,6 +283,7 @@ Resources:
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip4]}
   Broker2Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     DependsOn:
@@ -344,6 +346,7 @@ Resources:
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip4]}
   Broker3Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     DependsOn:

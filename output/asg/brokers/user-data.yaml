@@ -38,6 +38,7 @@ write_files:
     SECRETS='KAFKA_UI_PASSWORD'
     NAME='kafka-1.example.internal'
     HOST='kafka-1.example.internal'
+    PEERS='kafka-2.example.internal:29092,kafka-3.example.internal:29092'
 - path: /etc/kafka-node/broker-1.yml
   content: |
     services:
@@ -140,6 +141,7 @@ write_files:
     VOLUME_UUID='47e67f31-403c-cfd2-1661-488d243df09d'
     NAME='kafka-2.example.internal'
     HOST='kafka-2.example.internal'
+    PEERS='kafka-1.example.internal:29092,kafka-3.example.internal:29092'
 - path: /etc/kafka-node/broker-2.yml
   content: |
     services:
@@ -228,6 +230,7 @@ write_files:
     VOLUME_UUID='25c2f739-343a-92c9-580b-4662b6997a66'
     NAME='kafka-3.example.internal'
     HOST='kafka-3.example.internal'
+    PEERS='kafka-1.example.internal:29092,kafka-2.example.internal:29092'
 - path: /etc/kafka-node/broker-3.yml
   content: |
     services:
@@ -340,6 +343,16 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
@@ -348,6 +361,24 @@ write_files:
     set -euo pipefail
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
+
+    # These commands stay plain text for as long as anything does.
+    make_file_system() {
+      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+    }
+
+    add_to_fstab() {
+      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
+      grep -qxF "$line" /etc/fstab || replace_fstab "$line"
+    }
+
+    set_owner() {
+      chown -R "$OWNER" "$1"
+    }
+
+    check_out_commit() {
+      timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
+    }
 
     # Formats the data volume if it is unused.
     step_disk() {
@@ -365,33 +396,44 @@ write_files:
       sync
     }
 
-    # Unused EBS sectors are zeros, or random if encrypted. Used ones mix data with 8 zero bytes, or have 64 bytes of text.
+    # An unused EBS sector is all zeros, or random if encrypted.
     is_unused() {
-      local used
-      used=$(read_samples "$1" | od -An -v -tx8 -w512 |
-        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$used" ] || fail "$1 is unreadable."
-      [ -z "$used" ]
+      local count
+      count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable."
+      [ "$count" = 0 ]
+    }
+
+    # od prints each sector as one line of 8-byte words. Random sectors have no word of zeros, and no 8 words of ASCII in a row.
+    list_used_sectors() {
+      local all_zeros='^[ 0]*$' zero_word=' 0{16}' ascii_word=' ([0-7].){8}'
+      od -An -v -tx8 -w512 | sed -En "/$all_zeros/d; /$zero_word|($ascii_word){8}/p"
     }
 
     format_disk() {
       start_mkfs "$1"
+      # Random bytes can look like a signature.
       wipefs -a "$1"
-      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+      make_file_system "$1"
       udevadm trigger --settle --name-match="$1"
     }
 
     # Mounts the data volume.
     step_mount() {
-      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
+      check_file_system
       mountpoint -q "$MOUNT" || lock_mount_point
-      if ! grep -qxF "$line" /etc/fstab; then
-        { awk -v mount="$MOUNT" '$2 != mount' /etc/fstab; echo "$line"; } > $new
-        sync
-        mv $new /etc/fstab
-        systemctl daemon-reload
-      fi
+      add_to_fstab
       mountpoint -q "$MOUNT" || mount "$MOUNT"
-      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+      is_volume_mounted || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # replace_fstab LINE: replaces the entry for the mount point in one rename, and keeps the original file.
+    replace_fstab() {
+      [ -e /etc/fstab.orig ] || cp /etc/fstab /etc/fstab.orig
+      awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > /etc/fstab.new
+      echo "$1" >> /etc/fstab.new
+      sync
+      mv /etc/fstab.new /etc/fstab
+      systemctl daemon-reload
     }
 
     # Creates the data directories.
@@ -399,13 +441,15 @@ write_files:
       local name
       for name in $DATA_DIRECTORIES; do
         mkdir -p "$MOUNT/$name"
-        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || set_owner "$MOUNT/$name"
       done
     }
 
-    # Starts the broker.
+    # Starts the broker, unless that could lose records.
     step_start() {
+      has_free_space || fail "$FULL_MESSAGE"
       start_docker
+      wait_if_blank
       compose_up $BROKER_SERVICES
     }
 
@@ -416,14 +460,16 @@ write_files:
         rm -rf $repo.new
         git init -q $repo.new
         cd $repo.new
-        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed."
-        git checkout -q FETCH_HEAD
+        check_out_commit || fail "git fetch failed."
         sync
         mv $repo.new $repo
       fi
       cd "$repo/$DIRECTORY"
       write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
-      [ "$COMPOSE_FILE" -ef docker-compose.yml ] || write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+      # Compose then uses the original here too, with the same project and variables.
+      if [ ! "$COMPOSE_FILE" -ef docker-compose.yml ]; then
+        write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+      fi
     }
 
     main "$@"
@@ -435,139 +481,246 @@ write_files:
     }
     MKFS_MARKER=/etc/kafka-node/formatting
     was_mkfs_interrupted() {
-      grep -qsx "$(volume_serial "$1" || echo none)" "$MKFS_MARKER" && [ "$(od -An -j126 -N1 -tx1 "$1")" = ' 01' ]
+      local serial
+      serial=$(volume_serial "$1") || return
+      grep -qsx "$serial" "$MKFS_MARKER" && [ "$(read_hex "$1" 126 1)" = 01 ]
+    }
+    read_hex() {
+      od -An -tx1 -j "$2" -N "$3" "$1" | tr -d ' '
     }
     find_by_uuid() {
       local disks
       disks=$(blkid -c /dev/null -t UUID="${VOLUME_UUID-none}" -o device) || [ $? = 2 ] || exit
-      [[ $disks != *$'\n'* ]] ||
+      if (($(wc -w <<< "$disks") > 1)); then
         fail "several disks have this broker's UUID. Detach the copy and reboot: $(lsblk -dno NAME,SERIAL $disks | xargs)"
+      fi
       echo "$disks"
     }
     find_by_name() {
-      readlink -e "${DEVICE/sd/xvd}" || for disk in /dev/nvme*n1; do
-        [[ /dev/$(device_name "$disk") != *"$DEVICE" ]] || echo "$disk"
-      done | grep .
+      local disk
+      if readlink -e "${DEVICE/sd/xvd}"; then
+        return
+      fi
+      for disk in /dev/nvme*n1; do
+        if [ "$(device_name "$disk")" = "${DEVICE#/dev/}" ]; then
+          echo "$disk"
+          return
+        fi
+      done
+      return 1
     }
-    device_name() { nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 '; }
+    device_name() {
+      nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 ' | cut -d / -f 3
+    }
     device_names() {
-      for disk in /dev/nvme*n1; do device_name "$disk"; echo; done
+      local disk
+      for disk in /dev/nvme*n1; do
+        device_name "$disk"
+      done
       ls /dev/xvd?
     } 2> /dev/null
-    volume_serial() { lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'; }
+    volume_serial() {
+      lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'
+    }
     check_disks_readable() {
-      lsblk -dnpo NAME -I 259,202 | while read -r disk; do
-        [[ ${VOLUME_UUID//-/} != $(od -An -j32 -N16 -tx1 "$disk" | tr -d ' ')* ]] ||
+      local disks disk uuid
+      disks=$(lsblk -dnpo NAME -I 259,202)
+      for disk in $disks; do
+        if ! uuid=$(read_hex "$disk" 32 16) || [ "$uuid" = "${VOLUME_UUID//-/}" ]; then
           fail "$disk is unreadable and may be this broker's volume. Repair or detach it."
+        fi
       done
     }
     read_samples() {
-      blocks=$(blockdev --getsz "$1") && blocks=$((blocks / 32)) &&
-        dd if="$1" bs=16K count=512 status=none && dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
+      local sectors blocks block
+      sectors=$(blockdev --getsz "$1") || return
+      blocks=$((sectors / 32))
+      dd if="$1" bs=16K count=512 status=none || return
+      dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
       for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
         dd if="$1" bs=16K skip="$block" count=1 status=none || return
       done
+    }
+    is_volume_mounted() {
+      mountpoint -q "$MOUNT" && [ "$(findmnt -no UUID "$MOUNT")" = "${VOLUME_UUID-none}" ]
+    }
+    check_file_system() {
+      if findmnt "$MOUNT" > /dev/null && ! ls "$MOUNT" > /dev/null; then
+        fail "the file system at $MOUNT has failed. Reboot."
+      fi
     }
     lock_mount_point() {
       mkdir -p "$MOUNT"
       [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them."
       chattr +i "$MOUNT" || true
     }
-    STATES=/run/kafka-node/steps
-    round=0
+    RUN=/run/kafka-node
+    STATES=$RUN/steps
+    boot_until_done() {
+      sync
+      systemctl --no-block start kafka-room
+      exec 9> $RUN/runner.lock
+      if flock -n 9; then
+        rm -rf $STATES
+      else
+        flock 9
+      fi
+      trap 'exit 1' TERM
+      until run_steps; do
+        sleep 30
+        if grep -qs ^optional $STATES/checkout; then
+          sleep 90
+        fi
+      done
+    }
+    boot_once() {
+      systemctl stop kafka-node-boot
+      exec 9> $RUN/runner.lock
+      flock 9
+      systemctl start kafka-node kafka-node-boot
+      rm -rf $STATES
+      run_steps
+    }
     run_steps() {
       local step status=0
       mkdir -p $STATES
       for step in $STEPS; do
         . /etc/kafka-node/node.env
-        if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
-        if [ "$step" = checkout ] && is_done verify && ((++round & (round - 1))); then return 1; fi
-        if run_step "$step"; then continue; fi
-        status=1
-        has_word "${OPTIONAL_STEPS-}" "$step" || break
+        if is_pending "$step" && ! run_step "$step"; then
+          status=1
+          is_optional "$step" || break
+        fi
       done
       return $status
     }
-    is_done() { grep -qsx 'done' "$STATES/$1"; }
+    is_pending() {
+      has_word "$STEPS" "$1" && ! { is_done start && is_done "$1"; }
+    }
+    is_done() {
+      grep -qsx 'done' "$STATES/$1"
+    }
+    is_optional() {
+      has_word "${OPTIONAL_STEPS-}" "$1"
+    }
     run_step() {
       local state=failed error file=$STATES/$1
-      grep -qs : "$file" || echo running > "$file"
-      if "$0" "$1" 2>&1 | tee "$file.log"; then
+      if [ ! -e "$file" ]; then
+        echo running > "$file"
+      fi
+      if IN_RUNNER=yes "$0" "$1" 2>&1 | tee "$file.log"; then
         echo 'done' > "$file"
         return
       fi
       error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
-      if has_word "${OPTIONAL_STEPS-}" "$1"; then state=optional; fi
+      if is_optional "$1"; then
+        state=optional
+      fi
       echo "$state: $error" > "$file"
-      echo "kafka-node: step $1 failed: $error" >&2
+      log "step $1 failed: $error"
       return 1
     }
-    list_steps() { (cd $STATES && grep -H . $STEPS) 2> /dev/null || true; }
+    list_steps() {
+      local step
+      for step in $STEPS; do
+        if [ -e "$STATES/$step" ]; then
+          echo "$step:$(< "$STATES/$step")"
+        fi
+      done
+    }
     export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
-    fail() {
+    log() {
       echo "kafka-node: $*" >&2
+    }
+    fail() {
+      log "$@"
       exit 1
     }
-    has_word() { [[ " $1 " = *" $2 "* ]]; }
-    is_defined() { declare -F "$1" > /dev/null; }
+    has_word() {
+      [[ " $1 " = *" $2 "* ]]
+    }
+    is_installed() {
+      type "$@" &> /dev/null
+    }
+    is_defined() {
+      declare -F "$1" > /dev/null
+    }
     main() {
-      local lock=/run/kafka-node
       [ $EUID = 0 ] || fail "run this with sudo."
-      install -dm 700 $lock
+      install -dm 700 $RUN
       case ${1-} in
-        boot)
-          systemctl start kafka-node
-          rm -rf $STATES
-          run_steps
-          ;;
-        service)
-          sync
-          systemd-run --scope --unit kafka-room \
-            bash -c "while sleep 3; do for _ in {1..9}; do df $MOUNT | grep -q 100% || sleep 3; done; $0 room; done" &> /dev/null &
-          rm -rf $STATES
-          trap 'exit 1' TERM
-          until run_steps; do sleep 30; done
-          ;;
-        stop)
-          systemctl stop kafka-node
-          compose stop
-          echo "Stopped until the next reboot. To start: sudo kafka-node boot"
-          ;;
+        boot) boot_once ;;
+        service) boot_until_done ;;
+        stop) stop_node ;;
         status) show_status "${2-}" ;;
         tool) run_tool "${@:2}" ;;
-        compose | check_volume | stop_containers) "$@" ;;
-        *)
-          if ! is_defined "step_${1-}"; then
-            echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
-            exit 64
-          fi
-          if [ "$1" = checkout ]; then lock=/opt; fi
-          if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock $lock "$0" "$@"; fi
-          echo "kafka-node: $1"
-          "step_$1" "${@:2}"
-          ;;
+        compose | check_volume | stop_containers | stop_at_shutdown | watch_volume) "$@" ;;
+        *) call_step "$@" ;;
       esac
     }
+    call_step() {
+      if ! is_defined "step_${1-}"; then
+        echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
+        exit 64
+      fi
+      if ! has_word 'start services' "$1"; then
+        exec 8> "$RUN/$1.lock"
+        flock 8
+      fi
+      echo "kafka-node: $1"
+      "step_$1" "${@:2}"
+    }
+    stop_node() {
+      systemctl stop kafka-node
+      stop_containers
+      echo "Stopped until the next reboot. To start: sudo kafka-node boot"
+    }
+    watch_volume() {
+      while sleep 3; do
+        "$0" room > /dev/null || true
+      done
+    }
     list_brokers() {
-      tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-        sed -En '/-> ERROR/!s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
+      local ids
+      ids=$(tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
+        sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
+      echo "$ids"
+      [[ " $ids " = *" ${BROKER_ID:-none} "* ]]
     }
     count_under_replicated() {
       awk -F'\t' '
-        /Partition: / { all++; lagging += !/Leader: [0-9]/ || split(substr($6, 6), ids, ",") < split($5, ids, ",") }
+        /Partition: / {
+          all++
+          replicas = split($5, ids, ",")
+          in_sync = split(substr($6, 6), ids, ",")
+          if ($4 !~ /Leader: [0-9]/ || in_sync < replicas) lagging++
+        }
         END { if (lagging) print lagging " of " all " partitions are under-replicated" }'
     }
-    topics() { tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"; }
+    topics() {
+      tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"
+    }
     tool() {
       local tty=''
-      docker_runs
-      if [ -t 0 ] && [ -t 1 ]; then tty=-t; fi
-      docker exec -i $tty broker sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
+      require_docker
+      if [ -t 0 ] && [ -t 1 ]; then
+        tty=-t
+      fi
+      ${IN_CONTAINER-docker exec -i $tty broker} sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
     }
-    docker_runs() { systemctl -q is-active docker || fail "Docker is not running."; }
+    is_docker_active() {
+      systemctl -q is-active docker
+    }
+    require_docker() {
+      is_docker_active || fail "Docker is not running."
+    }
+    check_quorum() {
+      tool timeout 30 kafka-metadata-quorum --bootstrap-server $BOOTSTRAP describe --replication 2> /dev/null | awk '
+        $NF == "Leader" { now = $(NF - 1) }
+        $NF == "Follower" && now - $(NF - 1) > 15000 { print "controller " $1 " is not in a quorum" }' ||
+        echo "the quorum did not respond in time"
+    }
     start_docker() {
       local name plugins=/usr/local/lib/docker/cli-plugins
-      ! df "$MOUNT" | grep -q 100% || fail "$MOUNT is full. Enlarge the volume."
       sysctl -qw vm.max_map_count=1048576 || true
       systemctl enable --now docker
       if ! docker compose version; then
@@ -577,17 +730,61 @@ write_files:
         docker rm "$name"
       fi
     }
-    compose() { docker_runs && COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"; }
-    compose_up() { timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@"; }
+    compose() {
+      require_docker
+      COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"
+    }
+    compose_up() {
+      timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@"
+    }
+    pull_images() {
+      compose_up --no-start --no-recreate "$@"
+    }
+    is_running() {
+      is_docker_active && [ "$(docker ps -q -f "name=^$1$")" ]
+    }
+    once() {
+      local marker=$STATES/$1.once
+      if [ -z "${IN_RUNNER-}" ]; then
+        "${@:2}"
+      elif [ ! -e "$marker" ]; then
+        "${@:2}" && touch "$marker"
+      fi
+    }
     write_immutable() {
       chattr -f -i "$@" || true
       cat > "$1"
       chattr +i "$@" || true
     }
+    stop_at_shutdown() {
+      if [ "$(systemctl is-system-running)" = stopping ]; then
+        if is_docker_active; then
+          docker stop -t 120 broker || true
+        fi
+        stop_containers
+      fi
+    }
     stop_containers() {
-      docker_runs
-      [ "$(systemctl is-system-running)" != stopping ] || docker stop -t 120 broker || true
+      rm -f $STOPPED_FOR_SPACE
+      is_docker_active || stop_broker_process
       compose stop
+    }
+    stop_broker_process() {
+      local pid
+      for pid in $(pgrep java); do
+        if [ "/proc/$pid/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]; then
+          kill "$pid"
+          timeout 120 tail --pid="$pid" -f /dev/null
+        fi
+      done
+    }
+    check_volume() {
+      check_claim
+      pgrep containerd-shim || find_by_uuid
+      if is_volume_mounted; then
+        has_free_space || fail "$FULL_MESSAGE"
+        lock_if_blank
+      fi
     }
     instance_metadata() {
       local url=http://169.254.169.254/latest token
@@ -597,7 +794,9 @@ write_files:
     }
     use_aws() {
       PATH=/snap/aws-cli/current/bin:$PATH:/snap/bin
-      if ! type aws &> /dev/null; then apt-get -qy install awscli || snap install aws-cli --classic; fi
+      if ! is_installed aws; then
+        apt-get -qy install awscli || snap install aws-cli --classic
+      fi
       AWS_DEFAULT_REGION=$(instance_metadata placement/region)
       export AWS_DEFAULT_REGION AWS_PAGER=
     }
@@ -606,23 +805,29 @@ write_files:
         --filters "Name=resource-id,Values=$(instance_metadata instance-id)" "Name=key,Values=$1"
     }
     step_packages() {
-      if type apt-get &> /dev/null; then
+      if is_installed apt-get; then
         dpkg --configure -a || true
-        if type docker dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
+        if is_installed docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+          return
+        fi
         timeout 5m apt-get -qq update
-        apt-get -qyf install curl git nvme-cli xfsprogs || type git mkfs.xfs nvme
-        type dockerd &> /dev/null || apt-get -qy install docker.io
-        type docker &> /dev/null || apt-get -qy install docker-cli
-      elif ! type cmp dockerd git mkfs.xfs nvme &> /dev/null; then
+        apt-get -qyf install curl git nvme-cli xfsprogs || is_installed git mkfs.xfs nvme
+        is_installed dockerd || apt-get -qy install docker.io
+        is_installed docker || apt-get -qy install docker-cli
+      elif ! is_installed cmp dockerd git mkfs.xfs nvme; then
         yum_install diffutils docker git nvme-cli xfsprogs
       fi
     }
-    yum_install() { yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"; }
+    yum_install() {
+      yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"
+    }
     step_claim() {
       local instance zone all volumes own broker volume others disk
       [ -s $CLAIMED_BY ] || instance_metadata instance-id > $CLAIMED_BY
       disk=$(find_by_uuid)
-      if [ "$disk" ] && ! is_copy; then return; fi
+      if [ "$disk" ] && ! is_copy; then
+        return
+      fi
       use_aws
       instance=$(instance_metadata instance-id)
       zone=$(instance_metadata placement/availability-zone)
@@ -634,12 +839,14 @@ write_files:
         is_volume "$disk" "$(cut -f 2 <<< "$own")" || fail_as_copy
       elif [ -z "$own" ]; then
         own=$(awk -v zone="$zone" '$3 == zone && $4 == "available" {print; exit}' <<< "$volumes")
-        [ "$own" ] || fail_without_volume
+        [ "$own" ] || fail_without_volume "$zone" "$all" "$volumes"
         aws ec2 attach-volume --device "$DEVICE" --instance-id "$instance" --volume-id "$(cut -f 2 <<< "$own")"
       fi
       read -r broker volume _ <<< "$own"
-      wait_for_disk "$volume"
-      if [ -z "$BROKER_ID" ]; then become_broker "$broker" "$volume"; fi
+      disk=$(wait_for_disk "$volume" "$instance")
+      if [ -z "$BROKER_ID" ]; then
+        become_broker "$broker" "$volume"
+      fi
       others=$(awk -v broker="$broker" -v volume="$volume" '$1 == broker && $2 != volume {print $2}' <<< "$all" | xargs)
       if [ "$others" ] && is_unused "$disk"; then
         fail "volume $volume is blank, and broker $broker also has $others." \
@@ -648,33 +855,44 @@ write_files:
       echo "$instance" > $CLAIMED_BY
     }
     CLAIMED_BY=/etc/kafka-node/claimed-by
-    is_copy() { [ -s $CLAIMED_BY ] && instance_metadata instance-id | grep -qvxFf $CLAIMED_BY; }
-    check_claim() { ! is_copy || fail_as_copy; }
-    check_volume() {
-      check_claim
-      pgrep containerd-shim || find_by_uuid
+    is_copy() {
+      [ -s $CLAIMED_BY ] && instance_metadata instance-id | grep -qvxFf $CLAIMED_BY
     }
-    fail_as_copy() { fail "this instance is a copy of $(< $CLAIMED_BY), so its data may be stale. Terminate it."; }
+    check_claim() {
+      ! is_copy || fail_as_copy
+    }
+    fail_as_copy() {
+      fail "this instance is a copy of $(< $CLAIMED_BY), so its data may be stale. Terminate it."
+    }
     fail_without_volume() {
-      local found
-      found=$(awk 'NF {print $2 " (broker " $1 ", " $3 ", " ($5 == "None" ? $4 : "attached to " $5) ")"}' <<< "$all" | xargs)
-      broker=$(awk -v zone="$zone" -v kept=" $(cut -f 1 <<< "$volumes" | xargs) " \
-        '$3 == zone && !index(kept, " " $1 " ") {print $1; exit}' <<< "$all")
+      local found broker
+      found=$(awk 'NF {print $2 " (broker " $1 ", " $3 ", " ($5 == "None" ? $4 : "attached to " $5) ")"}' <<< "$2" | xargs)
+      broker=$(awk -v zone="$1" -v kept=" $(cut -f 1 <<< "$3" | xargs) " \
+        '$3 == zone && !index(kept, " " $1 " ") {print $1; exit}' <<< "$2")
       [ -z "$broker" ] || fail "broker $broker has several volumes. Found: $found. Remove the tag kafka-broker-id from the wrong ones."
-      fail "no data volume is available in $zone. Found: ${found:-none}." \
+      fail "no data volume is available in $1. Found: ${found:-none}." \
         "Wait for the old instance to terminate, launch in the volume's zone, or correct the volume's tags."
     }
-    is_volume() { [ "$(volume_serial "$1" || echo "${2/-/}")" = "${2/-/}" ]; }
+    is_volume() {
+      local serial
+      serial=$(volume_serial "$1") || return 0
+      [ "$serial" = "${2/-/}" ]
+    }
     wait_for_disk() {
-      local attempt
+      local attempt disk
       for attempt in {1..45}; do
         disk=$(lsblk -dnpo NAME,SERIAL | awk -v serial="${1/-/}" '$2 == serial {print $1}')
         disk=${disk:-$(find_by_name 2> /dev/null || true)}
-        if [ "$disk" ] && is_volume "$disk" "$1"; then return; fi
-        if ((attempt % 15 == 0)); then tee /sys/bus/pci/rescan <<< 1 > /dev/null || true; fi
+        if [ "$disk" ] && is_volume "$disk" "$1"; then
+          echo "$disk"
+          return
+        fi
+        if ((attempt % 15 == 0)); then
+          tee /sys/bus/pci/rescan <<< 1 > /dev/null || true
+        fi
         sleep 2
       done
-      aws ec2 detach-volume --instance-id "$instance" --volume-id "$1"
+      aws ec2 detach-volume --instance-id "$2" --volume-id "$1" >&2 || exit
       fail "volume $1 did not appear within 90 seconds. It was detached, and will be attached again."
     }
     list_volumes() {
@@ -703,19 +921,28 @@ write_files:
       echo "kafka-node: this instance is now broker $1."
     }
     step_secrets() {
-      local name file=$MOUNT/.kafka-node copy=${COMPOSE_FILE%/*}/.env
+      local name file=$MOUNT/.kafka-node
       umask 077
       touch "$file"
       for name in $SECRETS; do
         grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
       done
       sync "$file"
-      cmp -s "$file" "$copy" || cp "$file" "$copy"
+      has_word "$STEPS" metadata || write_env ''
+    }
+    write_env() {
+      local text file=${COMPOSE_FILE%/*}/.env
+      text=$(cat "$MOUNT/.kafka-node" && echo "$1")
+      if ! echo "$text" | cmp -s "$file"; then
+        umask 077
+        echo "$text" > "$file.new"
+        mv "$file.new" "$file"
+      fi
     }
     step_route53() {
       local address marker=/etc/kafka-node/route53
       address=$(instance_metadata local-ipv4)
-      if is_defined check_claim; then check_claim; fi
+      check_claim
       if ! grep -qsxF "$address" $marker; then
         change_dns_record UPSERT "$address" || fail "could not write the DNS record of $HOST in hosted zone $HOSTED_ZONE."
         echo "$address" > $marker
@@ -733,101 +960,279 @@ write_files:
       for zone in $zones; do
         if aws route53 change-resource-record-sets --hosted-zone-id "$zone" --change-batch '{"Changes": [{
           "Action": "'"$1"'", "ResourceRecordSet": {"Name": "'"$HOST"'", "Type": "A", "TTL": 60,
-            "ResourceRecords": [{"Value": "'"$2"'"}]}}]}'; then return; fi
+            "ResourceRecords": [{"Value": "'"$2"'"}]}}]}'; then
+          return
+        fi
       done
       return 1
     }
+    has_data() {
+      [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
+    }
+    lock_if_blank() {
+      if ! has_data; then
+        step_directories
+        chattr +i "$MOUNT/kafka-data"
+      fi
+    }
+    wait_if_blank() {
+      local name
+      if ! has_data; then
+        lock_if_blank
+        pull_images broker
+        docker stop broker
+        for name in ${BROKER_SERVICES/broker/}; do
+          once "$name" compose_up "$name"
+        done
+        wait_for_cluster
+      fi
+      chattr -i "$MOUNT/kafka-data"
+    }
+    wait_for_cluster() {
+      local deadline=$((SECONDS + 60))
+      until is_new_cluster; do
+        if [ "$(ask_peers list_brokers)" ]; then
+          check_partitions
+          sleep 3
+          check_partitions
+          return
+        fi
+        ((SECONDS < deadline)) || fail_as_blank "no other broker responds"
+        sleep 3
+      done
+    }
+    ask_peers() {
+      BOOTSTRAP=$PEERS IN_CONTAINER='compose run --rm --no-deps -T broker' "$@"
+    }
+    list_partitions() {
+      ask_peers topics --describe || fail_as_blank "no other broker responds"
+    }
+    NO_LEADER='Leader: (-1|none)'
+    check_partitions() {
+      local partitions others has_this="[0-9,]*\b$BROKER_ID\b"
+      partitions=$(list_partitions)
+      others=$(sed -En "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" <<< "$partitions" | list_replicas_except "${LOST-}")
+      [ -z "$others" ] || fail_as_blank "would erase the replicas on broker $others"
+    }
+    list_replicas_except() {
+      local id
+      for id in $(grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
+        has_word "$BROKER_ID $1" "$id" || echo "$id"
+      done | xargs
+    }
+    fail_as_blank() {
+      fail "this broker has no data, and $1. Start the other brokers, or attach its old volume." \
+        "If it is lost, continue from the other replicas: sudo kafka-node elect-leaders"
+    }
+    step_elect-leaders() {
+      local LOST=$* partitions down
+      partitions=$(list_partitions)
+      down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_replicas_except "$LOST $(ask_peers list_brokers)")
+      [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
+      ask_peers elect_unclean
+      step_start
+    }
+    is_new_cluster() {
+      local records log=/var/lib/kafka/data/__cluster_metadata-0/00000000000000000000.log
+      records=$(IN_CONTAINER='docker exec controller' \
+        tool timeout 50 kafka-dump-log --cluster-metadata-decoder --max-bytes 1000000 --files $log 2>&1) || return
+      [[ $records = *FEATURE_LEVEL_RECORD* && $records != *REGISTER_BROKER_RECORD* ]]
+    }
+    elect_unclean() {
+      run_tool kafka-leader-election --election-type unclean --all-topic-partitions || true
+    }
     step_verify() {
       until list_brokers; do
-        ((SECONDS < 90)) || fail "this broker is not registered with the cluster." \
-          "$(check_container broker | grep memory || echo Check that a majority of the quorum is up.)"
+        if ((SECONDS >= 90)); then
+          fail "this broker did not respond in time." ${PEERS+Check that a majority of the quorum is up.} "$(check_container broker)"
+        fi
         sleep 5
       done
     }
-    create_topic() { grep -Fx "$1" <<< "${known=$(topics --list)}" || topics --create --topic "$@"; }
-    step_schemas() { create_topic $SCHEMAS --partitions 1 --config cleanup.policy=compact; }
+    create_topic() {
+      grep -Fx "$2" <<< "$1" || topics --create --topic "${@:2}"
+    }
+    step_schemas() {
+      create_topic "$(topics --list)" $SCHEMAS --partitions 1 --config cleanup.policy=compact ||
+        fail "could not create ${SCHEMAS%% *}. Start the other brokers."
+    }
     step_services() {
-      local name text problems=''
-      text=$(compose config --services)
-      for name in $text; do
-        ! has_word "$BROKER_SERVICES" "$name" || continue
-        text=$({ compose_up --no-start --no-recreate "$name" && xargs -n 1 docker top <<< $BROKER_SERVICES > /dev/null &&
-          compose_up "$name"; } 2>&1) || problems+=" $name (${text##*$'\n'})"
-        echo "$text"
+      local names name output problems=''
+      require_kafka
+      if [ -z "${IN_RUNNER-}" ]; then
+        compose_up $BROKER_SERVICES
+      fi
+      names=$(compose config --services)
+      for name in $names; do
+        if has_word "$BROKER_SERVICES" "$name"; then
+          continue
+        fi
+        output=$(once "$name" start_companion "$name" 2>&1) || problems+=" $name (${output##*$'\n'})"
+        echo "$output"
       done
       [ -z "$problems" ] || fail "could not start$problems"
     }
+    start_companion() {
+      pull_images "$1" || return
+      require_kafka
+      compose_up "$1"
+    }
+    require_kafka() {
+      local name
+      for name in $BROKER_SERVICES; do
+        is_running "$name" || fail "$name is not running."
+      done
+    }
+    STOPPED_FOR_SPACE=$RUN/stopped-for-space
+    FULL_MESSAGE="$MOUNT is full. Enlarge the volume. Or stop the producers, delete $MOUNT/reserve, and shorten the retention."
     step_room() {
-      [ "$(findmnt -no UUID "$MOUNT")" = "${VOLUME_UUID-none}" ] || return 0
-      xfs_growfs "$MOUNT" > /dev/null || true
-      ! df "$MOUNT" | grep -q 100% || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
-      if df "$MOUNT" | grep -q 100%; then
-        docker kill $BROKER_SERVICES
-        systemctl restart kafka-node-boot
-      elif ! df "$MOUNT" | grep -qE '(9.|8[5-9])%'; then
-        fallocate -l $(($(stat -fc %b*%S/20 "$MOUNT"))) "$MOUNT/reserve"
+      is_volume_mounted || return 0
+      xfs_growfs "$MOUNT" || true
+      has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
+      if has_free_space; then
+        restart_stopped
+      elif (($(measure avail "$MOUNT") >= 8)); then
+        stop_for_space TERM broker
+      else
+        stop_for_space KILL $BROKER_SERVICES
       fi
+      if (($(measure pcent "$MOUNT") < 85)); then
+        fallocate -l $(($(measure size "$MOUNT") / 20))M "$MOUNT/reserve"
+      fi
+    }
+    measure() {
+      df -m --output="$1" "$2" | tail -n 1 | tr -dc 0-9
+    }
+    has_free_space() {
+      local limit=98
+      if [ -e $STOPPED_FOR_SPACE ]; then
+        limit=96
+      fi
+      (($(measure pcent "$MOUNT") <= limit))
+    }
+    stop_for_space() {
+      local name
+      touch $STOPPED_FOR_SPACE
+      for name in "${@:2}"; do
+        if is_running "$name"; then
+          log "stopping $name: $FULL_MESSAGE"
+          echo "$name" >> $STOPPED_FOR_SPACE
+          docker kill -s "$1" "$name"
+        fi
+      done
+    }
+    restart_stopped() {
+      local name
+      for name in $BROKER_SERVICES; do
+        if grep -qsx "$name" $STOPPED_FOR_SPACE; then
+          log "starting $name: $MOUNT has free space."
+          docker restart "$name"
+        fi
+      done
+      rm -f $STOPPED_FOR_SPACE
     }
     show_status() {
-      local brokers up=true problems text steps
-      brokers=$(list_brokers) || up=false
-      problems=$(find_problems 2>&1) || true
-      text=$(describe_node 2>&1) || true
+      local brokers is_up=true problems text
+      brokers=$(list_brokers) || is_up=false
+      problems=$(find_problems $is_up 2>&1) || true
+      text=$(describe_node "$brokers" "$problems" 2>&1) || true
       if [ "$1" = --json ]; then
-        text=$(to_json 's/.*/"&"/' <<< "$text")
-        steps=$(list_steps | to_json 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/')
-        text="{\"up\": $up, \"sees\": [${brokers// /, }], \"steps\": {$steps}, \"text\": [$text]}"
+        print_json $is_up "$brokers" "$text"
+      else
+        echo "$text"
       fi
-      echo "$text"
       [ -z "$problems" ]
     }
-    to_json() { sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g' | sed -E "$1" | paste -sd ,; }
+    print_json() {
+      local steps text
+      steps=$(list_steps | escape_json | sed -E 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/' | paste -sd ,)
+      text=$(echo "$3" | escape_json | sed 's/.*/"&"/' | paste -sd ,)
+      echo "{\"up\": $1, \"sees\": [${2// /, }], \"steps\": {$steps}, \"text\": [$text]}"
+    }
+    escape_json() {
+      sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g'
+    }
     describe_node() {
-      echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${brokers:-none}"
-      echo "${problems:-healthy}"
-      if is_defined describe_certificates; then describe_certificates; fi
+      echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${1:-none}"
+      echo "${2:-healthy}"
       df -h / "$MOUNT"
       list_steps
-      (docker_runs 2> /dev/null; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
+      if is_docker_active; then
+        docker ps -a
+        docker logs -n 99 broker 2>&1 | grep -v $'^\tat ' | tail -n 9
+      fi
       journalctl -b -t kafka-node -n 20
     }
     find_problems() {
+      local name
       list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
-      for name in / "$MOUNT"; do
-        mountpoint -q "$name" || { echo "$name is not mounted yet." && return; }
-        ! df "$name" | grep -qE '(9.|100)%' || echo "$name is full. Enlarge the volume."
+      if (($(measure pcent /) >= 90)); then
+        echo "/ is full. Enlarge the volume."
+      fi
+      check_file_system
+      if ! mountpoint -q "$MOUNT"; then
+        echo "$MOUNT is not mounted yet."
+        return
+      fi
+      if (($(measure pcent "$MOUNT") >= 90)); then
+        echo "$FULL_MESSAGE"
+      fi
+      require_docker
+      check_host_name
+      sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do
+        check_container "$name"
       done
-      docker_runs
-      if is_defined check_certificates; then check_certificates; fi
+      if [ "$1" = false ]; then
+        echo "this broker did not respond in time."
+        return
+      fi
+      {
+        check_quorum
+        topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown"
+      } | sed 's/$/. Do not restart or replace a running broker./'
+    }
+    check_host_name() {
+      local address
       read -r address _ < <(getent ahostsv4 "${NAME-localhost}") || true
-      [[ ! ${address:-10.} =~ ^(10|172|192)[.] || $(ip -o address) = *" $address/"* ]] ||
-        echo "$NAME resolves to ${address:-nothing}, not this instance."
-      sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do check_container "$name"; done
-      $up || { echo "this broker is not registered with the cluster." && return; }
-      { topics --describe | count_under_replicated || echo "partitions are unknown"; } |
-        sed 's/$/. Do not restart or replace a running broker./'
+      case $address in
+        '' | 10.* | 172.* | 192.*)
+          [[ $(ip -o address) = *" $address/"* ]] || echo "$NAME resolves to ${address:-nothing}, not this instance."
+          ;;
+      esac
     }
     check_container() {
       local status
       status=$(docker ps -a -f "name=^$1$" --format '{{.Status}}')
-      case "$status $(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)" in
-        *Paused* | Up*second*' '[1-9]*) ;;
-        'Restarting (137)'*) status+='. Probably out of memory: use a smaller heap or a larger instance.type.' ;;
-        Up* | 'Exited (0)'*no | 'Exited (0)'*on-failure) return ;;
-      esac
+      if is_healthy "$1" "$status"; then
+        return
+      fi
+      if [[ $status = 'Restarting (137)'* ]]; then
+        status+='. Probably out of memory: use a smaller heap or a larger instance.type.'
+      fi
       echo "container $1 is not up: ${status:-missing}"
     }
+    is_healthy() {
+      local restarts policy
+      read -r restarts policy < <(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)
+      case $2 in
+        *Paused* | *unhealthy*) false ;;
+        Up*second*) [ "$restarts" = 0 ] ;;
+        Up*) true ;;
+        'Exited (0)'*) has_word 'no on-failure' "$policy" ;;
+        *) false ;;
+      esac
+    }
     run_tool() {
-      local servers=--bootstrap-server words=1
+      local option=--bootstrap-server words=1
       case ${1-} in
         kafka-acls | kafka-broker-* | kafka-configs | kafka-*-groups | kafka-*-records | kafka-features | kafka-log-dirs) ;;
         kafka-*-quorum | kafka-*-partitions | kafka-topics | kafka-console-consumer | kafka-leader-election) ;;
-        kafka-console-producer) servers=${PRODUCER_OPTION-$servers} ;;
+        kafka-console-producer) option=${PRODUCER_OPTION-$option} ;;
         kafka-cluster) words=2 ;;
-        *) servers='' ;;
+        *) option='' ;;
       esac
-      if [ "$servers" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
-        set -- "${@:1:words}" $servers $BOOTSTRAP "${@:words + 1}"
+      if [ "$option" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
+        set -- "${@:1:words}" $option $BOOTSTRAP "${@:words + 1}"
       fi
       tool "$@"
     }

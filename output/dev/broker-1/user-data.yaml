@@ -120,128 +120,29 @@ write_files:
     COMMIT='22c78d174b0974e79910890866965fffd55caa52'
     DIRECTORY='cp-all-in-one'
     NAME='kafka-1.example.com'
-- path: /etc/systemd/system/kafka-node.service
-  content: |
-    [Unit]
-    After=docker.service
-    Wants=kafka-node-boot.service
-    [Service]
-    RemainAfterExit=yes
-    ExecStop=-/usr/sbin/kafka-node stop_containers
-    TimeoutStopSec=10min
-    [Install]
-    WantedBy=multi-user.target
-- path: /etc/systemd/system/kafka-node-boot.service
-  content: |
-    [Unit]
-    After=kafka-node.service
-    PartOf=kafka-node.service
-    [Service]
-    ExecStart=/usr/sbin/kafka-node service
-    RemainAfterExit=yes
-    Restart=on-failure
-    IgnoreSIGPIPE=no
-    StandardOutput=journal+console
-- path: /etc/systemd/system/docker.service.d/kafka-node.conf
-  content: |
-    [Unit]
-    RequiresMountsFor=/data
-    [Service]
-    ExecStartPre=/usr/sbin/kafka-node check_volume
-- path: /etc/docker/daemon.json
-  content: |
-    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
     #!/bin/bash
-    # Runs the STEPS of node.env at boot.
     set -euo pipefail
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
-
-    # Formats the data volume if it is unused.
-    step_disk() {
-      local disk
-      disk=$(find_by_uuid)
-      if [ -z "$disk" ]; then
-        check_disks_readable
-        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
-        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
-        format_disk "$disk"
-      elif was_mkfs_interrupted "$disk"; then
-        format_disk "$disk"
-      fi
-      rm -f "$MKFS_MARKER"
-      sync
-    }
-
-    # Unused EBS sectors are zeros, or random if encrypted. Used ones mix data with 8 zero bytes, or have 64 bytes of text.
-    is_unused() {
-      local used
-      used=$(read_samples "$1" | od -An -v -tx8 -w512 |
-        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$used" ] || fail "$1 is unreadable."
-      [ -z "$used" ]
-    }
-
-    format_disk() {
-      start_mkfs "$1"
-      wipefs -a "$1"
+    make_file_system() {
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
-      udevadm trigger --settle --name-match="$1"
     }
-
-    # Mounts the data volume.
-    step_mount() {
-      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
-      mountpoint -q "$MOUNT" || lock_mount_point
-      if ! grep -qxF "$line" /etc/fstab; then
-        { awk -v mount="$MOUNT" '$2 != mount' /etc/fstab; echo "$line"; } > $new
-        sync
-        mv $new /etc/fstab
-        systemctl daemon-reload
-      fi
-      mountpoint -q "$MOUNT" || mount "$MOUNT"
-      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+    add_to_fstab() {
+      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
+      grep -qxF "$line" /etc/fstab || replace_fstab "$line"
     }
-
-    # Creates the data directories.
-    step_directories() {
-      local name
-      for name in $DATA_DIRECTORIES; do
-        mkdir -p "$MOUNT/$name"
-        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
-      done
+    set_owner() {
+      chown -R "$OWNER" "$1"
     }
-
-    # Starts the broker.
-    step_start() {
-      start_docker
-      compose_up $BROKER_SERVICES
+    check_out_commit() {
+      timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
     }
-
-    # Checks out cp-all-in-one and installs our compose file.
-    step_checkout() {
-      local repo=/opt/kafka-node
-      if [ ! -e $repo ]; then
-        rm -rf $repo.new
-        git init -q $repo.new
-        cd $repo.new
-        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed."
-        git checkout -q FETCH_HEAD
-        sync
-        mv $repo.new $repo
-      fi
-      cd "$repo/$DIRECTORY"
-      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
-      [ "$COMPOSE_FILE" -ef docker-compose.yml ] || write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
-    }
-
     main "$@"
 - path: /etc/kafka-node/support.sh
   encoding: gz+b64
-  content: H4sIAAAAAAACA5VaW1vbyLJ916/oaDuR7USS7cllMPHMMOCc4YQAH5A5FyD6hCWDBllSdOEyxue3n1XV3ZIMzJ69XxJL6q6ursuq1dUUpZ+X3uJ6XnR7YmncpHG1CL0izCM/FmZnaIqf8N+Xz5+OvS9bR5+nR6Z4eBBlXoVGcZ/MjJXR+jZxw3LmXvvza99O0iB052m+8MsySi6NW7/gZbwoKcM8r7IyDHjJyzzMhP29uMM63WfWx3Lh7CoVSZqEPfOxMq9eiVOamAbC3kqE/cdw9F7Y+0Nhl3dDFoA5E2GJwdAS51B3HiWBd3HvVVUk14/TGZYKouK6MPjfSad7EV9HEDgTbhDeuEkVx5Anvn7d3ZmYneXvB3tfv0w9erRJq5Up7FRgZDQLe6Tvqej8jEVH4py1v4tK4xTvWLp4MRH9jnWWWH1xTt+NuR9hq0V4E+ZaEXHl34SivIoKcZGn12FuFby6I3bC0p9d4VMoZml2L/wkEHl4kablWHS6cQHNhR0kqdjf+jJ9czw92t3a0ys/iDs/vyx6psEGNeVrs2WUxF+EbJQ89IM4SiArxLjlzvT33e2pWwTu3U2wYp/AtayriBJlpZtF2E+GmyJIabf8rtOVVmHBakGzxyYwO1KoKa0gWiqZRgCrQl0ODQf6taSQeoLWElFgz8ocnrlQgSJKsiS8NhyM3uLxCpugxx9G9C2HXYR1NhDWpliTKCP/n+1HPLOLTdaYviahERdyDqzzs7ESo5+awFlPKda+5SXlIKW/TIVUWJhzOrA3fHt+3md1Z1fh7Npjf3nkG/8ilo6qZWXS5cLeFaN3G29GA9r07VUUhyJnO8jtafesRbHr2u6KvNLKIxgNafRe5xHvuTGjsHrr4duRtitElWj9ODYX/r24eBzK0iSOOAozP8oFWV6GdVQ60vnwOYnxCn+RxcpDF8hUlZ34AfsK274My+JPmeYEBfUQOQZegfN79MkIAhHNJ2zoi2IyfP8Z+VMl5eTdcCSK0i+rYkK5TFKeDi2uo6wl1Rbv30JqexoiOA/LKk84kHgcRdLbwcZ78eNwYwTTFuF3MRBt3bA2xLTlDnu9HrvoL3QwOzzUVMoP/0IHZUIa6i1opJelwF024+I6gM3tjJD04Ov+iWmcCptsCPSA7+vXwE1OTOVffollEyRZUog5AqsQacJIlAN+OLoc8SVl4AoXcOTsCtifi9dRLbOuHSvj+GTrZHo8cfMqaVeMogyzwsihczAZGPjo8ZsWUtOz3vag2U1HCmTz8xBYH++mh8dsT0c8rk30jxMmN0Y0Fy8AuIV3m+YBVOVJVGhIDKu8RGB7jEnA6Gh+T0Gi36hhSNJN2nfCJoqSKtyEjUj2aS1pIjiN06qEZVsiGqHd7uvXvHeB3/KHjgmWLd0rhlq2tk+jxVMVlKmGRmuLy4PDk92D/a09jzdrr9a2e4HUu5YxpBbsSCFwm9KZcayp3Ba9s9h25AQXYUuopdVb855fhhOKqTAQ4AHwFoXSpJlZEwIxhkD62HAACExAJpiT8BcygtkZmBJBRz+9GhJGhaH67sTppTKKrHlK0Wa+TtrIYGWQ5LKIwMhtGZBaQGGrcL81ITQWrmv1SIW/M+1Qe0ZuP83KKE38mP2jCh9/QQ1nNcyWhvJ7e1X2eGcopBVbc16NtMOGlP1RUTbZI7qzQCcJhZq08m/CUVnSW6taOlHJi+Fdlual+O3gyxTpSqm+M/11d2vf+3R0sH8y3d8h9GFW58/KCOm/t+1t7e1Ntrk0sO+f7qHTl/oSOWJttQlZVxQok3ZIOYOBnZEwqdyQNhSAIfiKZI8oHLPYz0Nhf9Jstd4DjV4ArFrRR4D4GHIAf50piiCWGrQRD6Nk2bqNyitRVEEKSAP0lT6xwWAhPgyA5iTRmPlFiIo6tFdAHYPIWA/sGKZfzEoOeZivtWC+QDWe14hVg5yxuWmAJjCNlOxaCgls0sW2CzA+7NSukkjLgzsW4sy48IsrYjqmLPhFHMK5PzB1ITz0CAyXQ8fZWEk6g8UlnmvO8R2cafCSNt+am8D9nQGh+0I+gm63Y+TV452UuZ8JS7rUEifToy8Gag+MWW+Rl1dLDBR5ol2XabZusjRrW2yWLrIUNqb3KpiO8TNDSsoFqAol4V2puLAjTlJp9zF7riVL0HdTLkqYhjJ+ld568oHyd0Qpi89lmsY91px+0ZdfxiP5SavzIAHdk3yGMAJKeapGhjlkm51feEa/J8tME71g/DCIx1GzBlFmVfiXyJBHKj+Q7Ael5qlt/1GkyfmD0uSBVWT+5zjOQ2fJKe26wn1YtfLs/VujqUnD9YKkAEpmCABKl5jnCuNQnbuYNiz3DrY/T3fIalqIfDO5B0MI78KZmDMd4lzRaP2L2QK/NWAYmoYyzdCsrU7+Cgt/pmFNUklJC3jvZbQIaR/vBspwcoTtZ5GN+loAb8FubLJkQWFqU6KFuej8enBwcnxytHX4CP8Mwnt7mgjLtX8S06OjgyP3ReE6/bNuBMztEj8/7/eE03fPhm5mkfcJJlE51DlL1QzTPbvo/Hp0gOOqt7tzduG++D6kMxczOA8lPsxB6bM4mvn6SOzfgtJ/ss5K8GzDPUQYR1QwUG+AeICf1683RexfXlIpfD0RL9w9cOUwHwtWyuU0hsCyW1QX2G238/6NeN97gxNT8UaYb8CVP6oBnXfttysDaE5sZy66Sn5PZDmwvV7OFCkqLimBfzOtWSEIg3kvdrMXU6wsbBRxG81kDXreVXLA33hHhsyKvd1C9LK8n1gWyMrsmuxYJYWMbxzXB5Jl8e9hHZs0wZbRLSfJELUj0cEndUYREk4t/gSOSJ8Pt05+A/+m/0zxn1u/b3lcEc1O/VvGtUWT6QedWxu1eP8NwgFxo8JWBVMpUpeeHfmM2pOg2irS4/D2GdQ8OaFlBj6ZZnEFHxUTtypyl9+7cXThysHuLI5sNcJ4QSWgIeVPisAa54cac6SEI6YJSu0l03t9hDMJtOV+bsXNwln4d97CJwzk48ng7Y/vPrxvdYz09sOET4g2kv5WbV8CpDKFRliVugofG7KvN0L7Js6mQ2pRCwCHLYkGbh98OTw4nnq7X7b+Ax7iLpL2/IyIM4kYKyPZal2zWUENRaWTQ02C0JUuAZKDNF6mgNMr/rr1eQqmGxfh413Z85Zin3b3pmYd3mqIV2UyYdTGhu8WEjm1iCqjc7htZwRWi6goKDlt+3sVhaV8qSXe5lEZetFiUZV110CdzKCHHckapV2ExGXuOVw/vv3SPro9qnIssZ2A3JBrfI04lw+2imScLF9MuFZmpDVzLmUhLvyUr6OBTsVaszYH0B0RGYZsqoyDuFYrsIuraMHB3Or4yRRCccn82TXKrFQekVfeg1r5WUkdhTWWo0IvyK7JvhA/jy4rIpx+rZmervYg/wvEJSoudTydu3khO1br7KmuoF0l3K8CTJHTnSjtNQVVsnoGrVaoa3Xt798RDwHi3Whe3c+FJquzKo9ZG1LCBg4IaJTlKZWoB6n6E12N1o6CdcUxp7VMvUqtd3vqvzGTFDPCmFGAJcwW2b9oS+Wj+2rh1TKj+bwCMyy0Is/uX+Zyax5HEp5ZPzDuEMFWTpbK6AC0N/7C/zNNYhyv7xxqyXjRHEXcvwFiUnpNBqt6XzoDOeCKEJBUFo8xWx5+GWhdp0X5qLk76SzbIPHS7a9c7lhUC7+4FoMPH1ANq9lVfVQkrs9Sufcx3T6ansjuh8Z38xtj2MQxnxytJboRlnKHzwZFcGGjmYvcdWHAJIzd3E+CdOFSIiE4f2rOqMzj6cRSvyHn2UW9itmhDfFqDLprbw1lItkHYQtJVt+meryPbhe7OtjfOYZ2G4Ner6lVrQZjXTfDS8wPc3AwPsJxzzyu6BX2f2Yg8SSI1JhRQ44siItwkeb3tYW2aTCkACF9sfD/SAGs90SHSPD3Ks0RNtQAzZweyiKfcd7pTpwKAT7bPYmBkg4usDXCZ1EQm6EX8IRGPAk6HI5SQG/d0zSczbPWxlKU83h6RG125u1cv9gHqkGkV1qKpu5wUbbloZV/5mFdTKUAIJckuNwlUflFwP3x40fxeF2xjnmtAqflIUW4c8Pe1GZ4PUEN5h12O0vS8h//kLcmq+b6gl6r2FNIqmevtS7BReKAI4I31QzSfpFpt/ATFARJqpj7J9zu+bz16fOW92VrH/ThyDvcOj7+r4OjHeJYYT7xg0WUjIn9m09zGJY2GHrt4ni+EKho9mfkFTv+Ki3K8cZgMHBVRBYISNsGhvs2poTJjEDA/PP6Nwykhnabq67pK/k5cdT//QwWenxy3KPgRgqbMqG3977i4Hb0imf9LvnUZOSMnMErYFJFQXyYp2U6S2MADvLr69Huyf94h0cHJwfbB3v24d7W7v7J9L9PVq+yNI63wfZRcvNiQrWP9qhuLabC2oErXjz4MbXu7+neC7pb2srURmDjMj2gorxI6LiU8s1Wu+08Ec9fsp03HW4xMIDh3mWe3s6Lhsk+08H6W65LcgrQgRAGZdKfQf0YXoLfrKeda9Snv5anyYJ01nUENR7nQ4sE5+Hj1hCfgHQRfHYZWLm74Tz8ePoOJ73eS0utOGeNKUntmC4UwL9K4JQ9n4mXF/2Xxy6ir7Zwr1eHK1Sgk5Yita1OSAujFAAD2NjldYpK3JKdKzUGgdrGbM5oTGMSbNQIJ73v1XLq5GcDK0gKwmKWRxehx+VwfUi7gyE7IZop6dll6vFri07srvnKdC1GJwUaPQ7JWl1+oMZxM6t7+m2M4/24e+rbf+JHdyx6P3edfs81z4bmWCxNbtjil3k2MnF+lj1YenxrrqgtzJqYyzOzys7wvlNlb8SZWYRhQY+nnaUyEnVp3ojVOX8lRejzkrvxxYpekiA5hX6dr9hZaxD4FP342M2bkedO7mXQvk5Px7OkzOPx+bnrXm4KvDk7M8/ds7NX7qWlWhYYqm4kM7+gmCoC8Ubemrac0ursqrrZWdZ9jrFMWiqPGoEE7V1HEwyiDaCG1rC+1PsY21fIxPLqfsV9/lbvrNZjFuZlNOd2Q6G48l98o/M+jjtXwm0uvhrnG932IW60xi1VNiNCbL9+ilNZ/zY2atKge+o3omN9O6P0s+o7aQzsGX+kQC4/5uPyBZ1yWnwPI0YDfROvDSCTsB2hdVMKlUmHqLwG4JszcaZvBVCT1khCs2tmCnwpyHeCTAsbZrBss0HNpHg0Vr4PS4fLvz6PrDS6qvmPUAqQCIh6RDH/pp/A5fxRO6flecXYnrr9uQ/wub779oMAWFcID8zxYxcnkBBb96kMFzdvKeioeWrXtXllNmhzegow7iyVhLE9HDgrMfk/8a07HDwMP4wehhuj3qnD1anTjfgGXw3uqfsL9eia+tJc2YM7tviSxjdIjTJtLwPDX+F4DAggFzC/5YNFMuO2S81QnH7NX/kPFOhWignJeoPh8R8D0FDuxj/mwDUrY08Attph8W/T7LVgoQagavXpLKUe+rON0CZqnnQZr5P0NmHaKLu0MELHdcROqvSRVRXBT9JQ2EHX9cWhVN1xrbqDUG/80SVlVeib05p8MQJw84aZ1bfOsGNiK/KPnIS1XDrHPGO1AvzznZCpLk5FLQMuzMIZVWaecCSV3SYTrFYCb4jwbTPh1x8PU5jk3tnHmpCsbzobhAJjihKjf+iDkgZ9GPRr1gezS5OgbwnrdCj71JubhqUEkiG6wx8+9Ky+/iOG1xPLEaCBFzjD4kxTlQTc8vwzFpALExYLcAzsAJickXF9wdmbN1FJp3bHopWgAfSwpncRebI7wErgeY/epIlNWFXlYU+zOt3ll45vYrIz1NFWZVQ5pNJjWzW+VkTl9U1N24/cRS4mz3SW6ZBEl+LrV3cSkP1ZTFi7do/Qr1/I01gzoG+DhVZZ+wVOTCS+fjPH8QnbbF6gethBRAQJO9az1BGyEdMK/If1VnlLF2BHyP8TKW8W4AsBO4wRaxDQWkdPQY0JKsBlr7ZSZwnOv/N1G/Vb3mHbHfVp1ZouM7unDDiSl1u1DMuqfaj/9EF+MVUznrG0T/Bp293GKw9/pjBzmEHyg9bM6dva+lQD+f6XOV5B/SNb3g0Nx6wITgd6pfVLAwzhAeK1GErmpG7zuD///ylBMK7+KAAA
+  content: H4sIAAAAAAACA507aVvbSNLf9Ss6Wm9sk8iynYQEEmeWAWeHDWAeQ2bfXSB+hNUGDbpGkjkC3t/+1tEttWUnM7sfwFarj6rququcF15WTKKbWd5qi0frNgnnkZzkMgu8UNiNni0+wsfh508nk8Od8efh2BZPT6LI5tLKH+KptbCMdwNXFlP3xpvdeE6c+NKdJVnkFUUQX1l3Xk7HTIK4kFk2Twvp05FhMoWj+ESLPwaN1iogbTw4k8U8i62rTKbC+T2/hzc8xa5D+fy5OIOxViY9f3It7xmZXn9T9Nq2GIhuT1wA9Po1gZL4wtmJhVPc94TzG6zo28I5gs9XNi9HzIXji6ZowtpZEPuTy4fJfB6YqPhBfpNb9B8QuQxvAth2Klxf3rrxPAxhf/Hly/7ewG48/jo6+HI4nOAjUCyWCzgwETAzmEpC+Ew0fgJo++ICn+R9UFjBTLRajdbdVDh34sOHDwAaHQYU+gjItd+L4lrG1swLgHC5vJWZBkpce7cS3ga5uMySG5k1c4KkI/Zk4U2vcaGYJumD8GIfaH2ZJMW2aLTCHLAAvONEHO0cDl+eDMf7OweCjwWi3HvZVd62gSCWnF4nJUAGjWIvkjUaISJI/jCIYXMJqx73hr/u7w7d3Hfvb/2FrTBRlw67Az/RUhHEip63kdyIe++Fn+B2dONMPTpRQWLTjZf7/4WWAqkv1AEG0LZxmg8Xoh5FD3AxNiZU8HAR+M60yOBSL0sWQcLDhfe6/dfweA0o4uOrfsU+511goScxnRf46ApnJl4tH5DXifVD1NegzNCHOU8Gcv5kLUT/Y8WGy7LOx1X3rK5YocTylogmrDnrOlueM7vYQBGYXsvpzYRue4J36V2G9WvOGWwUklIoyoNS5ijh7Iv+m62X/W6/vYQpM5K+3me0y2BJqAlZJG5vUwmM3cBZ6sYNAXNdx7x0lo8Gn5SLeazhJ+aPvAdxWZcVplhHjGXqBZlAOFlugqJjlxyjlEruRWm4dI+5nBZJBvvB4436sNQgaQp4htsRjnMli/zbitbjdTCzpXdyAfF22/J9EcwGdFeX+aC3+RmEeB4Xgze9vsgLr5jnA1QuxlarK/KbIMWtFXCO2Hzdbn9nNd4QzcMret3d2hTvelt9UBS5/F10RbWLKwAE2MbcFzRUm5l2PQx2g6baCofe9zBgUgf5RPFxhNOVTaHvaQKmBqwEWobRl6PTyiagUorwHTA6ckY5o73KNVotX5TcPgtCkJqHvJARHQaMqTcsTzLkDE99JkAQ171c4kXUvri54M2FVwheAno7FzhH+sh8qJaZ3xbIWTeM+oTwZfRvfGBPJy2PtM6Eg/wEggcWzkSXzIoSBT5rmsSgweKcQMlFEpNVyOBMksqOOEzIiMgIYJheg3nPxIugwk67Bwtr/OVo4Gbz2PAIrJPTndPhyaAB71xAMs0txGYC8AfhBO+UECDXgqkwLUCZwlqHGS5Hf0XwhgBTZMl7ORVbHwXtCIfFMuuQYOG10BInFlvakkTCyWaiwVBYMsylxZO2kJxF5qWiiUZW9JridDg+tAgwAftOCFpi3DyUoA5fdfEI7YmIr0laBEkMYq52d4lbknmhzuZVW11DTxDqSTzVSGt88yJJRUU0B+d9H1GNgLm+IhJusLJXjQ4leqi79HdTccGzFsNuxV16OaoDmoIK++R0eHxCZOqIujuI/zoyvkXCgeCmMvbBNUQfDlbbLCj6fD2qqcen91DgS0rrhcByl6Bzb+pGu8GrWE2o0wgtkKfJXZL5sAPBq9w7AuARQcNdFBlhUA/gpPdiwfuVzFo5o00ca9KmxAEwnedqiOuHP46OT/dHRzsHEwLDWTAgxjUs3YJXyAGrAQEuNFAdRXRQncYu0DN2pvBdzcVBrkGCf9SvkWCwZv9oAkx1BA78g0Q91VX06H983kOnRer9gOGubHNHhXG1YeU9EYRgUdgdAg/K3AN2zQGLZu5+rfhjW7hus62Yw7jknskEcqDfGO4mvQBPlc60DXDgLPCBkZ0aPaVBy2mmaxcGebGW7b/H3ERporOmPrNizaXEwe1G60N9Xtt0F+R9mgCj/TI6HIK+REW7N/x5f+do8mk8OjodHu2h7aOwyZsWASjfg93JzsHBYBfRI3j5NJOSjQ0gw/M+euCAtUIKRe1vtsUKDl5pTqTXZ2AakUpoAmFxoy/sDXFxwQwM9qDwwlCZ1+IhlbSVeG46lCwWEoyhmufLaehlUjifdChpTo7AyvDJojFEKwxBmWmPgFvZ/7oLimuRz/0EDI4CBHzHSLztdkkbWlMvl6Lx2HMWcEukVdui1K3i/XsMKzmiqhkbegfKtk0qd0K6koZQbcDgdXI34QcU1j7KJ7wukiRsk6LCb/jmb9t9fjVNojQBYMC3J1+BfRPkdtxfmVaZ5XrEA667nhd+chfD0J1XTK/VmjYTGPbcaAvgxlBrRR6UuYfBd/lCeyLPRHUHzPkTIsyS1Nrz3LsCJjEsBBLmCUF6UvieOc5veRJfPCmUnghXctY7nc5T45FkwXWF+7RgViO22nytdMozUeq5JitSdQl50xRpsmrvUGDRrDV6ZNJsZdPeVSK+xNugIRVqPbskP1CjvMQf21OrdhnqiBMYTYFqbPLR6YnlfaHC4I44TdggbBMr1mmHx5vXRxDcXZM3x+4CqQ3Srei3LHmI2mVS+oCUEQcdpjoK/NyCP1SpeBVFEEnwLsSbroKFVzheGjgQ8+egI8HZI3ufo2PjIP1lJho/j0anJ6fjneOlcFA8WaiRnWEsmq7zUQzH49HY9d+L3O1snLcC0JstDP0ugB07G+55z00xhM1RczlxmQTQig8AtZVKga+lUnn8eTz6PBxP9ve22bEulQx5+yCavswgkkzDYOppb967AyfuU/O8wLSLewx3EKAFAHOBL8PwxQtLrcjhmBy+Fa3Gm5dIsJfCfmmDSQFjCi5l+TafXwJNWo3Nl2KzvTRxJlqN1+LZf4R7AEGczLYFIe3iHeldPgh9XFuE3tUVmFQAYWGBpkbvAbZQo22RZhiDqEegQjKDf6i/bJFqPHKBOpIwdyrMbbHAABt4MpgyF6y/dZ7wBxdNan9BOxgMVRQPg2YTaPf7PMgkKMQp8I+ybAXpYgqY4HuvtGu4xilQLhuP4DbsgoHa2QfPweHVguTZCUQDJqrAeQF6FBMgTXoH7h++P945/QVCPfywxT92ft2ZkPmzG+V3m6Bu4mIFPjldeMqE7WBNyiHSC3JHmUiFzKKGHavJ2j6VydljJMDmxGCFlbvUwbO9/GbyLQF0ZKp2MREu35T303sjLj0T71cflLAV09Ql+l8neeE2/j0CgRgeg0zsHuwPj04nx6Px6XtBYpRntxmoVlAdwBLiw/NXzeUMjo5IZZzLSGde2H3Srl4FGd4lWNrWEiZt8QwE8xC0GIrhko34d5J85pWKHOAAeeL3eZLNIxV8kj40Kct8RWmoNJwDz+cDd55njK8bBpcuT3anYeCoGXiDfH134jbqRN79JPJQPVP033397s3bTSPnrG9bxpSrwdDwTlSs+0x9F9oSK1WoUKtiF306AosqVctVVG4AEUWBbs7u6PB4dDKc7B/u/B24EtVWW9/+FC0ybrGtMHPUuXZ1gpoKMRdPVcRTE4luNRHUJ/6883kIDj9EqXWsnJkB2Kf9AyUt1baTObsEFT9G7NjrHeYpph4dJ0XdHwV5jtziOACHLHhQbYjfJ0EEDgOroeoAjsvZuNPXTJZE0wKr+HC93Ol8jEIuzVGGETW6lK+NXoNSFLBTGSQzh0VeBguMyKeDE5TqwkTHYxnSOEbKr3QVZGhGSrzb6jSEr0jm0+tqDl/dXRYUEmgSzYsy4akyIQC9E7CXpnkWZfcjx3VmuuRvZqqk7gxqSSbyVEwP+o0fHEVXSljh4hSvTyPAKmCJ1uqNojQ5RKjX+12lpEtYAMG6e6RkfWmQ2TZCfOEWRsfHw73Jp9F4cnK8sztcq2FpAz5skmYJOIJ56S7jO33G8hTj0tPAp2gMPikYa6UUef/m3XptowDg4kq3AbMolnJvvYw0D5lL1/cKz4Zrn+mElcpP8Lgm4E1A/A972JUEAa04lnVgfMBvEf9KH1chnen9EwoMa0k/38mvg4gMj1FEUhe3nNBUIKE3PcuknOSpNzVMVuPTl4ODyeHw5AS1k74r8I1h2k0ptLxxGcUJLy0wyay5Ir1B2QfoZsHVHAM2r+SH+krFQfzhiyvw+bGs17mfgZXAggj7DJRtVPt6cx9m8YpOkLQrOlfZAkP/KthAF/wOWgouRlrV0AOAo0LA6TwL6Xw81gGLIgAGuPyrnJw1E+gVKK01OPm4zDipPKiEfN2qHy9CsFjbPFuGaBql36ehos7DPJqU2wWz2RziklwfuxZxvn5jHV0+PBNoDniGIGHF4FFRG8zrSy/yviVxGMTz+w7m3yfBDLxwkKkgRN026C5KlJRWJ+7CVHC9RIX/Bpxd1xzdNnQyV2r01a+rHNV3QDPQrlg9TlQFBj0SUKQe7AGsnIsG1/U64hOIDCZ4zBqgWaCEK5jHc4xzNDiVHFEh6DoJIVpJAEJgcVAJHbFTqMroaiHIPNq2uNZNGJU1OLr5dZVvPUPn/9eshatk/bpc2NZl9xIV4xbIZ+JIShfJVBVKF/IotMRVE11CehJYSA4NMjd6y/WwDpYP7AZta3OSRgep5k4GHJiU+CazJB80v56J7sVGoynwmdIBg6boPvY2F00g3zQI9BgGl28vOu3HdxD36EL8Ldbi3wnnDitZnDLEANV2G+URGKK6jXL3p1aj2hY3c1MqQ1cE5qihbHtgw3wXpBK+g96jx8i7kWadh0fnwFWeH4FeDK6ugEFIngp2QoHRnAjj/4FK4JKUkApX7kGtdPS9GhVcQ72mY3m+PymSyQygvvzBOnpT1XxWLEl1xV6sWFwVP/WEsuLUEV9i3o5KmwsKsMHuMAwqawfOE2X4aayTAFU4fQdOcTVen8LR/C0fOSjBbzb6GIrQaNNc/tHcIJZ3OsGA6cSVdyQb0W1t2Hg0Agjfk1ESg88aJp5fqbWMuDlYKtzi7ZLrQZEN+h57O6c7k7398XD3dDTeH3JOuF52c5W7z05cAcSFaPCv8+2/XtVmqLLj6J9H2LlCNATOmoAfCHdU20w5GARtjv52UYdUVQV4VcdIe80jiP1E9+1bS3u1qghgYnYy3B0PTxkhVdkQ9lc6fNCxy7oCNqPwRegAijobHPFBsAMGhHZBWcYydDMv9pPIJXtAt6YPJlwopaJHVgszkSw81MR4IvvdmEFoNks3HB7NnAam7JgAj2Z89Fd3Y+FS7QlnALzoldurRCKnv2SxNoeU6hlXohJF2+3kGmalwiviLs3WyCIf2siaxqNZhdE3inqprBL9CX/PDMHN0KyhEm0nwzHapxN9AITDweyBTuA8p5ls1F50qwVcMDraOxEfB2KrW2spMkwhKBCfUyUyT5OY/HL0LTqY6jseDscnL3ZR8cFyILcHcdtvIFvFA+bBMMHK2QQyN2lngWLCerL0k9U5XC7hROqbmghwUrkmAzkzNPg4KTiVwJBgx6LczHbRlf9hxPgjigJEdBQyk4pj2IMmw8BgtZeFi+ZrKhu8Xtva1pmCEgq4qpiDM0YJzqTahprHmekJguHFQRKX41jBI9OuSfBiYDMYotV45L3+8hewz+dxcwFUVrzLL5SAKgLpHZZ6BsApCJkDCIJqUpkdKmHiMKhKJiiXpGzoWL4Yg/C6Imq+/6FyrlGT6V2lxDRtKpHilfWkn8lmrCAiLwbIOdVFvkhMFczPO58+74B/dgQSOZ4c75yc/HM03sPMl8wG4DAE8TYmy9dqmyeLwhgnP5lFAiJM5zPo0DI9uL3V7XbdaTgHIMBXO7ccClQdWCLjKdYe7G83v8BEZEIzIbkEL2ehUW3++/Pkl9HJ6QmoYdjLV4mWxu7BF9C24+e06ldOmA36nX6n+xxMzBwl9jhLimSahKBWQTd8Ge+f/mtyPB6djnZHB87xwc7+0enw/04Xz9MkDHeTOAe3I8sHGEEijqp/bCiae0DUZ09eiM7lA/YzAuxNTWXdMWHcLixMBi4ELWYTSZW8aeD7KpxUbQ04SP4ABklBHJCnVI1OffOBFA4cipwawdSSLXDxDDyHa916Y5f+Rbmcv6FcTlGO8cFtaL/gX3Y9UySWk4SdhyhEg1lrk1idpDGu5/wwj7FmS02P+ulo/0SHe0bNjQbL27I9Wsnq6KYdqpI5IHEOmSbLNEjaoUNpmoGsd8QwDiH4ooahsn9upDJQOAYaw59PgVleCl+GspDKA3XBpGAd4yW14+XXSQYczK1IMCnGwgleCLIN1tN0gnHV41VV/q4FQfLkKkvuZvlqs9KqtcXZ9ABCRFn8FFg2BKYEWW2ubqD0ebVHmeFgNajIxhEhtu9G0ssx1UKRdtWRhRb3XWlwKSEGlFZgYUeSsojcu1R7/3n/4GCtnaqdmU6lESi0gQXfvTGMPGKJWVwnxMa9alkefJPGKhf0Vbt9WOo1dWGKfdQiLpXMhAOi6SjbZXPZtl81y2J3iGqOnYqus6V6EypqGhohDEBKB1vvyhaM1fxjKQBq7iaC9EMCDHjbdltnIUui1i0Nu85rcp6mCdIZZG3qV62PBpD7U1T+lisJoubiGX42ec9rzlaqn9KWjrKsRrGhbEtd4sX/3oZW7W73JUCr0CyjhlVOAzWjnxEuVxCJydZyjYQhXIH9u4lmuK2qR8NASDm0SPh5Smao9IAoRLDUBOxFNhzgtsocwhoqu1il56iSUuUmDZpV+VekBFRo4ct8mgWXkvtJ7Iba3F5yopZXqlR/DwNBbrwoeZiM94SG1KFLO1KYwdrADDyQdKuOG5Zzyu1qnU6KMPRVk4XHIdTLp14qGQidhkHXp3X2dftio73dOvOcb/CltS3aP7U6G23XPu/Z2+LRps4s+Gaf9+2XwubOK3x8bS9cbCBIvRxVTe6Ll21NQIXIK3vt0U3sSHDt5/bqel74eG7P03MbG0VeinM7lzLHp7PGYx/7VV6KxQWNI3L44pF6svIFDiIEPBm/XVBbiQFC5foR/mdn29O4yMLtiwvXvcJeibPzc/vCPT9/7l41qaPfYAWjVUuFT2v6ISAy0v6YQMg1K29jg5OaVOqEx/62cw1mqbh+gEFUs9eglssMUHWHf1wSwuKbpx9CTKJj3+yWDvRUKyDLPzhAza/nmNBoGiqcWmh/S8DYeiEVdC+xxGT0ycCcflf/JkRzZV0LLfFd2ZECXrbmNXbGqHlYnOumPvCv1xs5t12LYZly7g8dFJKe1Ywd5QLWp9+Wu/5KFwgDCu2KPEjMpFUVjz+wyeugXq311ArHDDNGDpT6NoKUzkYZU09YFbsckyw7lE+Ce5Yy+tEK2wPS/fW43DbTUab24nL1civBn8oYGKR5rPU1WGWTi5anWuuSWN89VGWpVpptbuLkLgbhrnRKw+2IvUTDRmYoyYTKewqvbJ5lPDpu9fOXkt5mCtz3M6xwakKqZzEBZ+tD64pcWOHhyvz2NUoydtY5ZeC3sNtG/Ri7G/UGQWw1Uep63c4Gfrzt8+cWfLYt6vAI6Lc6akFbdV6pR5f6rYz0HXX0wZskvAVlUySgZtRUVDZwc/EVKEakCt0i1YJistlGF+Iyc9R6lue57t5eqvR7tUo/3C5n6UXz8bFzQisWi7IfWKk57dvwjqu/EENWPNON34B6cyxLH6TVe/W23TQaXXjWi0GzIyC+vYQY6QFTRqiDIxkl2cO2gBge7j6PsGqX4W+5UuQKT5DOyCpyYEtsp1n1K1aSwuUUJOA8RSXOh247qudioRolFH5LoS9BnguIqYPpQ8lKtXFiKEVXACeV0wIpi0RUuO+icCwWAkYwV7BLSSr98pg26RzBPQC1dd93JVxtxX995LyNYw9LPshwG/NYgbzRVkIPDPEl3cgl4O7D4BkFxAyrqhupKW1ibHxoDu8DFNRWFy6mbbSMxolIYgeVOyhHBIuR1Q2x5YGKA3UzrkE+bhMfrGmMwxPwpwTLbcNsqLxpiIZnqaNyoxzg/F41YcOBgHKemgMZoA/blyMzCdedyWoAbKvjB+hrAvh6lUqEVtsYCutpudPPgAWEVtInZluqA6hx0YFgeoobGOfoJTrmbmsiNR6Px6O9L7vgifAvEpwGv1kYizkL1Vbk66ubUDuATtK3oawBv7BVFyFmLxobYvAfEPNWdSNPVSfak4aqs+FoyqMzYIgrltgdDq562wTGAjQbH7Tc7ggz6L14IXoLspSqVbuqYM/jQJVOyp7yvUhsvn7NvJ8XPv7SElMzbP599WlkajoqzSs+fBDN4ehT0zr7ArteWDszoNRA9Q2oSdY/vbjIB7Wf4pRvz074y4U1ltgZT1ugdOBvMqzhvZxif/LAoX66/DIwf1VV7y63Trm+jytO5HTQ60bA4Gf7jOcFQSL9nx8G0TwsAgfzlJ0CFVphARb/Oz2WMPoOUVapZ2FH72i27k1FFCYATBysJ4BasI52StENKn1i7V/FSSZP9v9+vH88HMSJBVvHvpf5I85QKC/2hRKY/4Uqy5ff8U22QTWyQp4xu3L5IWrr/FOSDahZaR0NjjO5ngxm29GfAlq1Y3IttENBVgnXox1ClOCgCgdiQUyEShtiOFJgGbyiQI6ULYZ2l0GKz72td53eu06303P7mzjuy5kHbOYor8JJQRBzjLAe7UtQwMtr+u/c/htchbkmeNV/u7hY/O9MiZnB/05I/zTHmc3+f0o8je6+9fKp+dQL77yH/M+w5Eo3rHHmasdskT042rOtepdqk1Z+Olj1KP4/Z/mElytCAAA=
 runcmd:
-- systemctl enable kafka-node
-- systemctl try-restart docker
-- systemctl start kafka-node
+- kafka-node units

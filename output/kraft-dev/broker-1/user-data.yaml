@@ -94,128 +94,29 @@ write_files:
     COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
     DIRECTORY='cp-all-in-one-community'
     NAME='kafka-1.example.com'
-- path: /etc/systemd/system/kafka-node.service
-  content: |
-    [Unit]
-    After=docker.service
-    Wants=kafka-node-boot.service
-    [Service]
-    RemainAfterExit=yes
-    ExecStop=-/usr/sbin/kafka-node stop_containers
-    TimeoutStopSec=10min
-    [Install]
-    WantedBy=multi-user.target
-- path: /etc/systemd/system/kafka-node-boot.service
-  content: |
-    [Unit]
-    After=kafka-node.service
-    PartOf=kafka-node.service
-    [Service]
-    ExecStart=/usr/sbin/kafka-node service
-    RemainAfterExit=yes
-    Restart=on-failure
-    IgnoreSIGPIPE=no
-    StandardOutput=journal+console
-- path: /etc/systemd/system/docker.service.d/kafka-node.conf
-  content: |
-    [Unit]
-    RequiresMountsFor=/data
-    [Service]
-    ExecStartPre=/usr/sbin/kafka-node check_volume
-- path: /etc/docker/daemon.json
-  content: |
-    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
     #!/bin/bash
-    # Runs the STEPS of node.env at boot.
     set -euo pipefail
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
-
-    # Formats the data volume if it is unused.
-    step_disk() {
-      local disk
-      disk=$(find_by_uuid)
-      if [ -z "$disk" ]; then
-        check_disks_readable
-        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
-        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
-        format_disk "$disk"
-      elif was_mkfs_interrupted "$disk"; then
-        format_disk "$disk"
-      fi
-      rm -f "$MKFS_MARKER"
-      sync
-    }
-
-    # Unused EBS sectors are zeros, or random if encrypted. Used ones mix data with 8 zero bytes, or have 64 bytes of text.
-    is_unused() {
-      local used
-      used=$(read_samples "$1" | od -An -v -tx8 -w512 |
-        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$used" ] || fail "$1 is unreadable."
-      [ -z "$used" ]
-    }
-
-    format_disk() {
-      start_mkfs "$1"
-      wipefs -a "$1"
+    make_file_system() {
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
-      udevadm trigger --settle --name-match="$1"
     }
-
-    # Mounts the data volume.
-    step_mount() {
-      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
-      mountpoint -q "$MOUNT" || lock_mount_point
-      if ! grep -qxF "$line" /etc/fstab; then
-        { awk -v mount="$MOUNT" '$2 != mount' /etc/fstab; echo "$line"; } > $new
-        sync
-        mv $new /etc/fstab
-        systemctl daemon-reload
-      fi
-      mountpoint -q "$MOUNT" || mount "$MOUNT"
-      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+    add_to_fstab() {
+      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
+      grep -qxF "$line" /etc/fstab || replace_fstab "$line"
     }
-
-    # Creates the data directories.
-    step_directories() {
-      local name
-      for name in $DATA_DIRECTORIES; do
-        mkdir -p "$MOUNT/$name"
-        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
-      done
+    set_owner() {
+      chown -R "$OWNER" "$1"
     }
-
-    # Starts the broker.
-    step_start() {
-      start_docker
-      compose_up $BROKER_SERVICES
+    check_out_commit() {
+      timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
     }
-
-    # Checks out cp-all-in-one and installs our compose file.
-    step_checkout() {
-      local repo=/opt/kafka-node
-      if [ ! -e $repo ]; then
-        rm -rf $repo.new
-        git init -q $repo.new
-        cd $repo.new
-        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed."
-        git checkout -q FETCH_HEAD
-        sync
-        mv $repo.new $repo
-      fi
-      cd "$repo/$DIRECTORY"
-      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
-      [ "$COMPOSE_FILE" -ef docker-compose.yml ] || write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
-    }
-
     main "$@"
 - path: /etc/kafka-node/support.sh
   encoding: gz+b64
-  content: H4sIAAAAAAACA5VaW1vbyLJ916/oaCuR7USW5cllgDgzDDhnckICH5B5wcSfsGTQYF2iC5cxPr/9rKrulmTD7Nn7JVhSd3V1XVatrk5R+nk5ja/nRacrlsZNuqjicFqEeeQvhGl5pviAP18+fzyZftk9/jw+NsXDgyjzKjSK+2RmrIzWt5EbljP32p9f+06SBqE7T/PYL8souTRu/YKXmUZJGeZ5lZVhwEte5mEmnB/FHdbpPLE+lgtnV6lI0iTsmpvKvHghzmhiGghnNxHOn97wrXC+esIp7zwWgDkjYYuBZ4tzqDuPkmB6cT+tqkiuv0hnWCqIiuvC4H9HVudicR1B4Ey4QXjjJtViAXni27dP+yPTWv5xePDty3hKjw5ptTKFkwqMjGZhl/Q9E9YvWHQozln7u6g0zvCOpYtnI9Gz7Eli98Q5fTfmfoStFuFNmGtFxJV/E4ryKirERZ5eh7ld8Op9sR+W/uwKn0IxS7N74SeByMOLNC23hdVZFNBcOEGSiq+7X8avTsbHn3YP9MoP4s7PL4uuabBBTfnabBkl8eOQjZKHfrCIEsgKMW65P/7j097YLQL37iZYsU/gWtZVRImy0k0c9hJvRwQp7ZbfWR1pFRasFjS7bALTkkJNaQXRUsk0AlgV6nJo9KFfSwqpJ2gtEQXOrMzhmQsVKKIkS8Jr3mD4Go9X2AQ9/jSkbznsIuzJQNg7Yk2ijPx/tx/xxC52WGP6moTGopBzYJ1fjJUYfmgCZz2lWPuWl5SDlP4yFVJhY87ZwNnynfl5j9WdXYWz6yn7a0q+8S8W0lG1rEy6XDifxPDN1qvhgDZ9exUtQpGzHeT2tHvWoth1HXdFXmnlEYyGNHqr84j33JhR2N318LWk7QpRJVo/js3YvxcXm6EsTdIXx2HmR7kgy8uwjsq+dD58TmKmhR9nC+WhC2Sqyk78gH2F41yGZfGXTHOCgnqIHAOvwPld+mQEgYjmIzb0RTHy3n5G/lRJOXrjDUVR+mVVjCiXScrjocV1lLWkOuLta0htT0ME52FZ5QkHEo+jSHo92Horfva2hjBtEf4QA9HWDWtDTFuu1+122UV/o4Np8VBTKe/9jQ7KhDR0GtPIaZYCd9mM8XUAmzsZIenht6+npnEmHLIh0AO+r18DNzkxlX/5JZZNkGRJIeYIrEKkCSNRDvjh6OqLLykDVxjDkbMrYH8uXka1zLp2rIyT093T8cnIzaukXTGKMswKI4fOwWhg4OOU37SQmp71tgfNbiwpkM3PQ2B9vBsfnbA9+2KzNtE//TC5MaK5eAbALaa3aR5AVZ5EhYbEsMpLBPaUMQkYHc3vKUj0GzUMSbpD+07YRFFShTuwEck+qyWNBKdxWpWwbEtEI7TTefmS9y7wW/7QMcGypXuFp2Vr+zRaPFZBmcozWltcHh6dfjr8unsw5c06q7XtXiD1rmUMqQUtKQRuUzozjjWV26Z3NtuOnOAibAm1tHpr3vPLcEQxFQYCPADeolAaNTNrQiC2IZA+NhwAAhOQCeYk/IWMYFoDUyLo8MMLjzAqDNX3/iK9VEaRNU8p2szXSRsZrAySXBYRGLktA1ILKGwX7vcmhLaF69pdUuGfTOtpz8jtp1kZpYm/YP+owsdfUMNZDbOlofzeXpU9bnlCWrE158VQO8yj7I+Ksske0ZkFOkko1KSVfxd9lSXdtaqlE5W8GN5laV6K3w+/jJGulOr7498+7X6dfjw+/Ho6/rpP6MOszp+VEdL/YG+6e3Aw2uPSwL5/vAerJ/UlcsTaahOyrihQJu2QcgYDraEwqdyQNhSAIfiKZI8oHLOFn4fC+ajZar0HGh0DrFrRR4C4CTmAP2uMIoilBm3EwyhZtm6j8koUVZAC0gB9pU9sMIjFuwHQnCQaM78IUVE9ZwXUMYiMdcGOYfp4VnLIw3ytBfMY1XheI1YNcsbOjgGawDRSsmspJHBIF8cpwPiwU6dKIi0P7ojFxLjwiytiOqYs+MUihHN/YupCeDglMFx6/f7WStIZLC7xXHOOH+BMg+e0+dbcBO63BoTusXwE3W7HyIvNnZS5nwlbutQWp+PjLwZqD4xZb5GXV0sMFHmiXZdptm6yNGtbbJbGWQob03sVTCf4mSEl5QJUhZLwrlRcuC9OU2n3bfZcS5ag76ZclDANZfwqvZ3KB8rfIaUsPpdpuuiy5vSLvvy6PZSftDoPEtCnks8QRkCpqaqRYQ7ZpvUrz+h1ZZlpoheMHwaZctSsQZRZFf4lMmRD5QeS/aDUPHOcP4s0OX9Qmjywisz/+v3+g7XklHZd4T6sWnn29rXR1CRvvSApgJIZAoDSJeapwuipcxfThuXB4d7n8T5ZTQuRb0b3YAjhXTgTc6ZDnCsarX81W+C3BgyeaSjTeGZtdfJXWPgzDWuSSkpawHsvozikfbwZKMPJEY6fRQ7qawG8BbtxyJIFhalDiRbmwvrt8PD05PR492gD/wzCe2ecCNt1Pojx8fHhsfuscPu9SScC5naIn5/3uqLfcyeem9nkfYJJVA51zlI1w3QnF9Zvx4c4rk4/7U8u3Gc/PDpzMYObosSHOSh9tohmvj4S+7eg9B/tSQmebbhHCOOICgbqDRAP8PPy5Y5Y+JeXVApfjsQz9wBcOcy3BSvlchpDYNkpqgvstmO9fSXedl/hxFS8EuYrcOX3aoD1pv12ZQDNie3MRUfJ74osB7bXy5kiRcUlJfBvpjUrBGEw78Vp9mKKlY2NIm6jmaxBT7tKDvgH78iQWbG3W4helvcj2wZZmV2THaukkPGN4/pAsiz+7dWxSRMcGd1ykgxRJxIWPqkzipBwavMncET6fLR7+jv4N/0xxf/u/rE75YpoWvVvGdc2TaYfdG5t1OL9NwgHxI0KRxVMpUhdevblM2pPgmqrSE+ft8+gNpUTWmbgk2m2qOCjYuRWRe7ye3cRXbhysDtbRI4aYTyjEtCQ8kdFYI3zQ405UqIvxglK7SXTe32EMwm05X5uxU3cj/27aewTBvLxZPD65zfv3rY6Rnr7YcInRAdJf6u2LwFSmUIjrEpdhY8N2dcboX0TZ9MhFdcCwGFLooF7h1+ODk/G009fdv8HHuIukvb8jIgzidhWRnLUumazghqKSieHmgShK10CJAdpvEwBp1f8bffzGEx3UYSbu3LmLcU+fjoYm3V4qyHTKpMJozbmvYklcmoRVUbncMfJCKziqCgoOR3nRxWFpXypJd7mURlOoziuyrproE5m0MOJZI3SLkLiMvf01o9vv7aPbhtVjiW2E5Abco2vEefywVGRjJPlsxHXyoy0Zs6lLMSFn/J1ONCpWGvW5gC6IyLDkE2VcRDXagVOcRXFHMytjp9MIRSXzJ9do8xK5RF55T2olZ+V1FFYYzkq9ILsmuwL8fPosiLC6dea6elqD/JPIC5Rcanj2b+bF7Jjtc6e6graUcL9KsAUOb0fpd2moEpWz6DVCnWtrvPjB+IhQLwbzav7udBkdVblC9aGlHCAAwIaZXlKJepBqv5IV6O1o2BdccxpLVOvUuvdnvpfzCTFjHDBKMASZnH2H9pS+ei+iqe1zGg+r8AMC63Ik/uXudyax5GEZ9YPjDtEsJWjpTI6AO2VH/t/pckCx+u7PrVkptEcRdy/AWJSeo0Gq3pfOgM54IoQkFQWm5gtD78MtG6/RfmouTuylm2QeO72Vi53LKrYL67F4N07VMNqdlUfFYnrs1TufYz3jsensvuh8d38zhg26puPjtYS3QhLucPngCK4sNHMRe66MGASLtzcT4I0dimREJwfmjMq83g6sdRvyHlOUa9iWrQhXo1Bd+2toUwk+yBsIcnq21SP99HpYFeHX/dPoN3WoNttalWrwVjXzfAS88McHIyPcNwzX1T0CvufGEg8CSI1ZtSQIwtiHMZpfl9baI8GQwoQ0hex/2cKYL0nOkSCf1RpjrChBmjW76Is8hnnje7EqRDgs92jGCjp4AJbI3zigtgMvYAnNOJJ0OFwlAK6656m4WyetTaWopwn42NqszNv5/rFPlANIr3SUjR1h4uyIw+t/DMP62IqBQC5JMHlLonKLwLu9+/fi811xTrmtQqclocU4c4Ne1Ob4eUINZh32LGWpOW//iVvTVbN9QW9VrGnkFTPXmtdgossAo4I3lQzSPuFDrjsEy5cVC7ihIh8yncu7YboSDx9/XPe9F7FwAC6TC/z9HZeNBzrid7KP7IwklOgUIWxnzAdzeCHBQIHmWU/7qkCOf9eni5j0lnXEdTY9FSLnuXhZtOCubmG5yeXGQu7s9V/+PnsDc4g3ee2WnHOGlP4OAtqdYMZ4AwL6jETzy96z09cVPrawt2u/u1CBToDKLrVOqO3skdBA1JuRBaog0dmlOypqDEI8jaacKxhGtMzo8496f1pLacOSzawSpYgLGZ5dBFOGajXh7TP1vKMrmu4nl2mU35t01nSNV+Yrs15o8K5yyFZq8sP1NJsZnXOvm/j4LndOfOdv/Cjsy26v3T6va5rTjxzWyxNbiXilzkZmjjZye4gPb42V9SwZE3M5cSssgneW1X2SkzMIgwLejyzlspI1D94JVbn/JUUoc9L7hMXK3pJguQU+nW+YmetJefjvOQDIW9Gnoj4lE37OjvbniVlvtg+P3fdyx2BN5OJee5OJi/cS1sdpjFU3ZVlfkExVQTilbzPazml1XNUiG4t6xP4tkxaAm5r7+Dbyen4WNDedTTBINoAamgNOEu9j23nCplYXt2vuAPd6urUesxCnI3nfBAuFIv7m290EgURv8Lpvr6SaZxvdNrHi+Ea61HZjAhx/PppkUpk3tqqy5nu9t4Iy/4+ofSz69tSDOwaf6ZALn/BB7kL4t8tJoIRw4G+I9YGkEnYjtC6XVK433WIygY13+mIie5Xu5m9Vr6aXXMN4+sqvq1iwtLUrGWbp+gaz6Ox8n1Y9rkwaaa80uiq5m+gFCARELVBfv7hpMuFZqPR0PK84hKP3f7UB/hc38r6QQCsK8QUnOZ9B9w4xNb9q7Qoi5vXFHTU1nMY8OjlymzQ5uwMYGwtlYRtxxv0V2L0f+J7xxs8eO+GD97WsHvW5+pkdSK+W1aDu6qzrh5dU1/nKntwLxFf0sUNUqNM28vA8Fc4uAECyAXMvJjyJjNuCFAgKHyrmRVfndN9SWY/OvpuXlPTUO4Tb7Kzmi+wJwBb7bD4rwngWrBQa0o1oXSWUnf3yRZdEzWP+l/XSXqbMKGR/UMYwXL7Yj9V+siqiuAnaSjsIJL6Skuq3nft+mxbb3zj+qwq9J2e1WkjALcVmMR/tzzLxFbkf78R9nLZP+EZqxXgn28rTHWlJ2oZcGEWzqgy84RjqewemWC1EnjzO6Jvj6mo/niUwiT3/a9YE5L1HVyDUGBMUWL0jvwKxujBoN+yHs5BaRL0bGGfebKDurNj2EogGaLj/fSua/f09frLkd0XR4AdnK7AtnHyBXBLZr4tIBcmLGJwDOwAmJyRcX3B2Zs3UUnnyb5NK0ED6GGP7yLyZGeAlcDzNt6kiUNYhWN+V7M63X+Wjm9i0vJ0tFUZVQ6p9LajWjIrIpn6DqHtR+5vFqMnep5E3+m6dv1SSQKyP1sQ1q51uHv1C3lOaAb0HLDQKmu/AJcn8fWbOYg9ttm8QPVwgogIEnasZ6nDTSOmFfgP603cli7AjpD/Aj7zZgFuVTvhArEGAa119BTUmKACXHZrK1nLo+PD/W97qN/ydtWx1KdVa7rM7K4y4FBeu9QybLv2ob6Ul19M1SZmLO0RfDpOp/HKw18pzBxmkPygNev3HG19qoF8M8kcr6DOhiNvLbxtVgSnA73SejsbQ3iAeCk8yZzUPRN3jv8fzy8u35gnAAA=
+  content: H4sIAAAAAAACA507a1fbSLLf9Ss6Gm1sE2TZTkICE2eWAWeXHQIcILPnHiA+wmqDBr1GknmM8f72W49uqS07mdn9kFhq9aOqut5VFKWfl+P4blq0O2Ju3afRLJbjQuahHwnb6dviI/x8/uXT2fjz7ukvo1NbPD+LMp9Jq3hKJtbCMr4NPVlOvDt/eue7SRpIb5rmsV+WYXJjPfgFHTMOk1Lm+SwrZUBHRukEjuITLf4ZOu1VQDp4cC7LWZ5YN7nMhPt78QhfeIrdhPLlS3EBY+1c+sH4Vj4yMv3Bluh3bDEUvb64Auj1ZwIlDYS7mwi3fOwL9zdYMbCFewS/r21ejpgLNxAt0YK10zAJxtdP49ksNFEJwuKusOh/QOQ6ugth24nwAnnvJbMogv3Fly8H+0Pbmf96fPjl82iMr0CxRC7gwFTAzHAiCeEL4fwE0A7EFb7Jx7C0wqlot532w0S4D+LDhw8AGh0GFPoIyHV+FOWtTKypHwLhCnkvcw2UuPXvJXwNC3Gdp3cybxUESVfsy9Kf3OJCMUmzJ+EnAdD6Ok3LHeG0owKwALyTVBztfh5tno1OD3YPBR8LRHn085uiYwNBLDm5TSuADBolfiwbNEJEkPxRmMDmElbN90e/HuyNvCLwHu+Dha0wUZcOuwM/0VIRJoqe97HcSPo/iiDF7ejGmXp0ooLEphuv9v+BlgKpr9QBBtC2cVoAF6JeRR9wMTYmVPBwEQbupMzhUq8rFkHCw4X3e4M38HoLKOLr60HNPpc9YKFnMZmV+OoJdypeLx9QNIn1XdTXoMzQRwVPBnL+ZC3E4GPNhsuyzsfV96yuWKHE8paKFqy56Lnbvju92kARmNzKyd2YbnuMd+lfR81rLhhsFJJKKKqDMuYo4R6IwdvtzUFv0FnClBlJX+8L2mW4JNSELBK3v6UExnZwlrpxQ8A8zzUvneXD4ZMKMUs0/MT8sf8krpuywhTrilOZ+WEuEE6Wm7Ds2hXHKKVS+HEWLd1jISdlmsN+8Hqnfiw1SJoC3uF2hOveyLL4Y0Xr8TqY2dY7eYB4p2MFgQinQ7qr62LY3/oFhHiWlMO3/YEoSr+cFUNULsZWqyuKuzDDrRVwrth60+l8YzXeEM3DK3rT294S7/vbA1AUhfxd9ES9iycABNjG3Bc0VIeZdj0MtkNTbYVD/1sYMKnDYqz4OMbpyqbQc5aCqQErgZbh+MvReW0TUCnF+A0YHTmjmtFZ5Rqtlq8qbp+GEUjNU1HKmA4DxtQbVicZcoanvhAgiOs+LvEial/cXPDmwi8FLwG9XQicIwNkPlTLzG8L5Kw7Rn1M+DL6dwGwp5tVR1oXwkV+AsEDC2eiS2ZFiQKfNUkT0GBJQaAUIk3IKuRwJkllV3xOyYjIGGCY3IJ5z8WrsMZOuwcL6/TL0dDLZ4nhEVhn57vno7OhA988QDIrLMRmDPCH0RjvlBAg14KpMClBmcJalxmuQH9F8IYAU2zJRzkR2x8F7QiHJTLvkmDhtdASNxHb2pLEws2nwmEoLBkV0uJJ20jOMvcz0UIjK/otcT46/WwRYAL2HRO0xLhFJEEdvu7hEdoTEV/TrAzTBMRc7e4Rt6SzUp3Nq7Z7hp4g1NNkopHW+BZlmomaaC7O+zaiGgFzfU0k3GBlrwYdKvRQd+lnU3HBuxbDXs1dejmqA5qCCvvsfHRyRmTqiqY7iP91ZXKPhAPBzWQSgGuIPhystllQ9Pl6VFOPT++jwFeU1guB5a5B5941jbbDq1hNqNMILZCn8UOaB7ADwavcOwJgjqDhLoqMMKgHcNKPYsH7VcxaO6MtHGvRpsQBMJ3naoibh8+PT84Pjo92D8cEhrtgQIxrWLoFv5RDVgMCXGigOorosD6NXaAX7Ezht4aLg1yDBP+oPyPBYM3B0RiY6ggc+CeJeqqn6DH4+LKPTovU+wHD3djmjgrjesPaeyIIwaKwOwQelLkH7FoAFq3C+1rzx47wvFZHMYdxyX2TCeRQfzHcTfoAniqdaRvgwFngAyM7OX2lQatppmsXhUW5lu2/xdxEaaKzpj6zYsOlxMEdp/2hOa9jugvyMUuB0f55/HkE+hIV7f7o54Pdo/Gn0+Oj89HRPto+Cpv8SRmC8j3cG+8eHg73ED2Cl08zKelsABleDtADB6wVUihqf7ctVnDwSXMifb4A04hUQhMIi52BsDfE1RUzMNiD0o8iZV7Lp0zSVuKl6VCyWEgwhmpeICeRn0vhftKhpDk5BivDJwtnhFYYgjLTHgG3sv/1EJa3opgFKRgcBQj4jrF41+uRNrQmfiGFM++7C7gl0qodUelW8eOPGFZyRNUwNvQNlG2HVO6YdCUNodqAwdv0YcwvKKwDlE/4XKZp1CFFhU/45e87A/40SeMsBWDAtydfgX0T5HbcX5lWmRd6xAeuu52VQfqQwNCDX05u1ZoOExj23OgI4MZIa0UelIWPwXf1QXsiL0R9B8z5YyLMktTas8K/ASYxLAQS5hlBelb4Xrjub0WaXD0rlJ4JV3LWu93uszMnWfA84T0vmNWIrbbeKJ3yQlR6rsWKVF1C0TJFmqzaexRYNGtOn0yarWza+1rEl3gbNKRCrW9X5AdqVJf4fXtqNS5DHXEGoxlQjU0+Oj2JfCxVGNwV5ykbhB1ixSbt8Hjz+giCh1vy5thdILVBuhX9liUPUbtMSh+QMuKgw1RHYVBY8A9VKl5FGcYSvAvxtqdg4RWun4UuxPwF6Ehw9sjeF+jYuEh/mQvn5+Pj87Pz092TpXBQPFuokd1RIlqe+1GMTk+PT73gR1F43Y3Ldgh6s42h3xWwY3fDu+x7GYawBWouN6mSAFrxAaC2UinwWCmV+c+nx7+MTscH+zvsWFdKhrx9EM1A5hBJZlE48bU37z+AE/epdVli2sU7gTsI0QKAucCPUfTqlaVWFHBMAU9l23m7iQTbFPamDSYFjCm4lNXXYnYNNGk7W5tiq7M0cSrazhvx4j/CO4QgTuY7gpD28I70Lh+EPq4jIv/mBkwqgLCwQFOj9wBbqNGOyHKMQdQrUCGdwn+ov2yRaTwKgTqSMHdrzG2xwAAbeDKcMBesv3We8CcXTWp/QTsYDFWWT8NWC2j3+yzMJSjECfCPsmwl6WIKmOC5X9k1XOOWKJfOHNyGPTBQuwfgObi8WpA8u6FwYKIKnBegRzEB0qJv4P7h95Pd839CqIc/tvjX7q+7YzJ/tlM92wR1Cxcr8MnpwlPGbAcbUg6RXli4ykQqZBYN7FhNNvapTc4+IwE2JwErrNylrl2Ffr/P0nwWr97Ga30bsSz9wC99l2f+ybUEspjk4TUYyOrigR8aYimQ/VuWc/RJDCE4Zba0gdGS9AEY2mnDB4yqwS/Vcz6lUZQ+4Cy4QJzmGtM+iv7bHljOuWJOGxVhDisANuUAKPzB4/EFI4LcCGRS0o26USEYhAHTShZZmgS4BonC2hhTywbdmesoSZVFM5CIYujNityjcS8Krz2e7E2i0FUz8H75ch/EfdyN/cdx7KPyptxA7837t++2jIy05gWZUCYHA8cHUTP2C/UstJ1WilIxdx3Z6NMRWFS4WuriagOIN0p0gvaOP58cn43GB593/wE8i0qtY+lJaK9xix2FmavOtesT1FSIyHiqiuvVRKJbQ0D1iT/v/jKCcABi2CZW7tQA7NPBoZKletvxjB0GjVf/bcxuv95hlmFi0nUzZME4LApUXy5wdShLHlQb4vM4jMGdYCVVH8BRO5t+esxlRTQtzkrC1kulztYo5LICJRxRo0v56vQdSmDATlUIzRwW+zksMOKiLk5Qig3TIPMq4HGNhGDlSMjIjKN4t9VpCF+Zzia39Ry+uoc8LCXQJJ6VVTpU5UkAejdkH07zLMg8xSv95WTK381EStNV1M4ekadmetB+/OIqulI6CxdneH0aAY6vlmitvihKk7uEWn/QUyq8ggUQbDpPhHNjkNk2RnzhFo5PTkb740/Hp+Ozk9290Vr9SxvwYeMsT8FNLCpnGr/pM5anGJeehQHFavBLoVo7o7j8N//e7xjlAQ9Xeg7MokjLu/dz0jykvj1U3TZc+1Sns1T2gsc1Ae9C4n/Yw64lCGjFka4L40P+ivjXEU8d8JmxAaHAsFb0C9ziNozJLBklJnVxy+lOBRL62tNcynGR+RPDoDmfvhwejj+Pzs5QO+m7As8Zpt1VQssbVzGe8LMSU9CaK7I7lH2AbhrezDCc8yt+aK5UHMQ/gbiBiACLft3HKZgULJewR0G5SLWvPwtgFq/ohmmnpnOdSzD0r4INdMHvoKXgYqRVDz0BOCpAnMzyiM7HY12wKAJggMu/KciVM4FegdJag1OAy4yTqoMqyNet+v4iBIu1zYtliCZx9m0aKuo8zeJxtV04nc4gain0sWsR5+s31tHlP6GbAqC54KCAhJXDuaI2mNdNP/b/SJMoTGaPXczOj8Mp+OggU2GEum3YW1QoKa1O3IWJ4mYBC/8bcu5dc3TH0Mlcx9FXv66u1NwBzUCnZvUkVfUZdF9AkfqwB7ByIRyu+nXFJxAZTP+YFUKzfAlXMEtmGAVpcGo5ojLRbRpBLJMChMDioBK6YrdUddPVMpF5tG1xJZwwqip0dPPr6uJ6hq4OrFkLV8n6dbnsrYvyFSrGLZDPxHGWLqGpGpUu81HgiavGusD0LLDMHBlkBgdxqVrWxeKC7dC2NqdwdAhr7mTAgSmLP2SeFsPW1wvRu9pwWgLfKVkwbInevL8F3qZfTMJQj2Ho+e6q25m/h6hIl+nvsVL/XrgPWOfihCKGr7bnVEdgAOs51e7PbafeFjfzMipS1wTmmKJqimDD/BBmEp5B79Fr7N9JswrEozPgKj+IQS+GNzfAICRPJTuhwGhujNmBoUrvkpSQClfuQaOw9K0KFlxDs+Jj+UEwLtPxFKC+/s46+lJXhFYsSX3FfqJYXJVG9YSqHtUVXxLejgqfCwq/we4wDCqnB84T5f9prJsCVTi5B05xPd6cwrH+PR85rMBvOQPxYsijLXP5R3ODRD7o9AMmG1e+kWzE941h49UIIAJfxmkCPmuU+kGt1nLi5nCprIu3S64HRTboe+zvnu+O9w9OR3vnx6cHI84YN4tynnL32YkrgbgQI/9ttvO3m8YMVZQ8/vcR9rUQDYGzxuAHYsS2vJlyMAjaAv3tsgmpqhnwqq6RFJvFPlx37907S3u1qkRgYnY22jsdnTNCqu4h7K90+LBrV1UHbFXhi9ABFPU9uOKDYAcMCO2Bskxk5OV+EqSxR/aAbk0fTLhQwkWPrJZtdLyNJ7LfjfmFVqtyw+HVzHhgQo8JMDfjo795GwuPKlM4A+BFr9xeJRI5/RWLdTikVO+4EpUo2m630DArFV4Td2m2Rhb50EbWNF7NGo2+UdRLVQ3pL/h7ZghuhmaOSsOdjU7RPp3pAyAcDqdPdAJnQc1UpPai223gguOj/TPxcSi2e42GI8MUfis50MVE4MlodHr2ag8VHywHcvsQt/0GslU+YZbMSDGgucm6CxQT1pOVn6zO4WIKp1nfNkSAU84NGSiYocHHycCpBIYEOxYXZi6MrvxPI8bvURQgoqOQmVQcwx40GQYGq7MsXDRfU9ng9cbWts4UVFDAVSUcnDFKcCZVPtQ8zluPEQw/wQSTHsf6Hpl2TYJXQ5vBEG1nznv98APY58uktQAqK97lD0pAFYH0DksdBeAURMwBBEE9qcoOVTBxGFQnE5RLUrV7LF+MQXhdLzW/f1c5N6jJ9K5SERVtapHilc2UoMlmutJvnAu6MR164E6bzQ91WsHB73Wgo8rxOEiWCt33MAnJhtejk8B8IVGAQ5GGMUytAMbFU7Bpt7plxK4sX7Wcn5BjJshh+OI52mL9n93MYYjl9FX3KY5QlTfK+6uTNMbNbBRG2Gu21PRono6aWXS519HcaLi8LWvKlXyDbjah6o4LvOCS0rRMValdDbznKXBhV4ySCMICanSp+r6OVW4Ex4CXg9kE1OKmCGQkS6l8Iw+UHSZ6N6mNrLhN81KqFhqYlGCCFy8E2QbrQDr1teqLqep0z4LwbXyTpw/TYrXJZtUO4Gx6if2Esu4ZeOoRMCUYpdbqBkrT1HtUsTcLqCIbxyrYdhpLv8AkAMWAdScR2oL3lSmgVA1QWoGFnTRKV3PPTeP7LweHh2s1aOPMbCINF7YDLPj+rWF+EEvML7oRNpzVy4rwD2ms8sQAjNbnyr6rC1PsoxZx/XoqXMzhK61qc7lxUDd5YleDauqciJ67rWrqNTUNjRCFIKXD7fdV68BqZqwSADV3C0H6LgGGvG2no/NjFVGbOpCdujXZOFM56tymNkKrelEDyH0VKrPIOW7RcD4MD5D8ujVnq2wFJdRcpfONNHjVTrnEi/+9dq/btB4rgFahWUYNq3MGakYfHlyuIBKTFeDsPUO4Avs3U6BwW3VvgYGQcrWQ8LNsiBJa2WZyXi01AXtoDdeso3JasIYKAlbl06h0SbWJQ7Nqy09KQDm9uhzFfRC2oza3l8z78kqVhO5jiMINAxUPU3VpTEPq0KUdyQFmbWC6xEi6VZcCCw3Vdo0OHUUYetRk4XEIQoqJn0kGQicIsOmoffF152qjs9O+8N0/4KG9Izo/tbsbHc++7Ns7Ym5TRxE82ZcDe1PY3DGEr2/shYeF78wvUNUUgdjsaAIqRF7ba49uYSXds1/aq+t54fzSnmWXNjY4bIpLu5CywLcLZz7APotNsbiicUQOP8ypl6hY4CBCwJPx6YraIQwQOK1R4X9xsTNJyjzaubryvBus8V9cXtpX3uXlS++mRZ3oBisYLUbKsV9Txwef3dk7/AJx2alAyDUr72BjjppU6YT5YMe9BbNU3j7BIKrZW1DLVW6ivsM/L1ZgWcjXLxGmd7Hfc1uHIKqFjeUfHKDW10sMtVuGCqfWz99SMLZ+RKXGayx+GP0dMGfQ03/LoLmyqYWW+K7qpCi8r5rX2BmjpldxqZvRvKy13sh5nUZ0xZTzvuugkPSs5pIoSl2fGFruVqtcIHR1tSvyJDHHU+fi/8Qmr4N6tQrRKGkyzLcpkJCISfRLWGKqaG/MqtjDxpOmQwnRP/Xa5PTHFmwPSPc3I0bbTJSY2osLqcvte38pljVIM19qE7Cq1oyqzt+o7K/veamzJystIndJ+pCAaNcaxfG6Yj/VkJERSnOh8nEQU2vzzVh0vfqPNipqm6nZIMix8qbJqN7FGFytD+0bcmCFjyuL+zcox9gP5tJaHFzYHaOuiT15eoMwsVooc/1edwN/3g34dxt+O9gn5LRD+gsTtaCj+oXUq0ddQkZaifrQ4Esa3YOqKVNQMmoqqhq4t+QG1CJShe6QahQJWWyjd26ZNRqdtrNC9xwvVaD9RgUabpezx6I1n3fPaMViUXWxKiWnPRvecfXvmpARL3S7MqDeOpWVB9Luv37XaSH+S63Qr4atrjgBZQQR0hOmMlADxzJO86cdMSvw7ovYp64OACJDrvAFaYy8Jgc2cnZbdZddLSec5kcCzjJU4Xzojqt6ARaqgK/wWwp8CfJCZCnw81PFSo1xYihFVwAnk5MSKYtEVLjvoXAsFgJG/gm8tUfJE/3xhDbpHsE9ALV1t3ItXB3FfwPkvI0TH0sRyHAbs0SBvNFRIg8M8SXbKCTgHsDgBYXDDKuqZ6gpHWJsfGmNHkMU1HYPLqZjNDomqUgTF1U7qEYEi5HVbZzVgYoDdQupQT5ubh6u6RvCE7ABfrnZlc2UP4nQ7Cz1AW5UA5x3qidsuBBOzjJzIAf0YftqZCrhunNZD4BldYMQPU0AX69SCbp6G0NhPS/3pxmwgNBK+gWTldcHUF+TC6H0BDcwztFLdMTd0URy5ienx/tf9sAP4T561+EvC2NxNAMbCGuYfAN1E2oH0En6NpQt4A+26n3D3IWzIYb/ATFv1zfy/EcKJJYZ7PusoepuuJry6AoY4oqlX5dDq/4OgbEAzcYHLTfpwQz6Ll6J/oLspGowriursyRUKf2qE3o/Fltv3jDvF2WAfx+IiRk2/oH6NfI0XZV+FB8+iNbo+FPLuvgCu15Zu1Og1FDVs9Uk699+UhbDxh+QVF8vzvjhyjqV2M9NW6B04F8SWKNHOcGu2qFLfV7FdWj+LVCzJ9o657ozrjiTk2G/FwODXxwwnlcEiQx+fhrGs6gMXRDpvFuiQistwOJ/p8cSRt8gyir1LOxDPZ6u+1IThQkAE4frCaAWrKOdUnTDWp9YBzdJmsuzg3+cHJyMhklqwdZJ4OfBMecnlA/7SgnM/0KV5cvvBibboBpZIc8pO3LFZ9TWxac0H1ITzToanORyPRnMdpi/BLRqE+QaXZdCrAquuR1BjOCiCgdiQUSEShsiOFJgOXyiMI6ULQZ212GG7/3t993++26v2/cGWzgeyKkPbOYqr8LNQBALjK/m9jUo4OU1g/fe4C2uwkwTfBq8W1wt/nemxLzgfyekf5njzBb1vySeRtfZevnUfOpHD/5T8VdYcqVL0zhztZOzzJ9c7dnWPTWNSSt/8Fb3zv0/GUtJ6eFAAAA=
 runcmd:
-- systemctl enable kafka-node
-- systemctl try-restart docker
-- systemctl start kafka-node
+- kafka-node units

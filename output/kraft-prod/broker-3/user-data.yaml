@@ -105,128 +105,30 @@ write_files:
     COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
     DIRECTORY='cp-all-in-one-community'
     NAME='kafka-3.example.internal'
-- path: /etc/systemd/system/kafka-node.service
-  content: |
-    [Unit]
-    After=docker.service
-    Wants=kafka-node-boot.service
-    [Service]
-    RemainAfterExit=yes
-    ExecStop=-/usr/sbin/kafka-node stop_containers
-    TimeoutStopSec=10min
-    [Install]
-    WantedBy=multi-user.target
-- path: /etc/systemd/system/kafka-node-boot.service
-  content: |
-    [Unit]
-    After=kafka-node.service
-    PartOf=kafka-node.service
-    [Service]
-    ExecStart=/usr/sbin/kafka-node service
-    RemainAfterExit=yes
-    Restart=on-failure
-    IgnoreSIGPIPE=no
-    StandardOutput=journal+console
-- path: /etc/systemd/system/docker.service.d/kafka-node.conf
-  content: |
-    [Unit]
-    RequiresMountsFor=/data
-    [Service]
-    ExecStartPre=/usr/sbin/kafka-node check_volume
-- path: /etc/docker/daemon.json
-  content: |
-    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+    PEERS='kafka-1.example.internal:29092,kafka-2.example.internal:29092'
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
     #!/bin/bash
-    # Runs the STEPS of node.env at boot.
     set -euo pipefail
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
-
-    # Formats the data volume if it is unused.
-    step_disk() {
-      local disk
-      disk=$(find_by_uuid)
-      if [ -z "$disk" ]; then
-        check_disks_readable
-        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
-        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
-        format_disk "$disk"
-      elif was_mkfs_interrupted "$disk"; then
-        format_disk "$disk"
-      fi
-      rm -f "$MKFS_MARKER"
-      sync
-    }
-
-    # Unused EBS sectors are zeros, or random if encrypted. Used ones mix data with 8 zero bytes, or have 64 bytes of text.
-    is_unused() {
-      local used
-      used=$(read_samples "$1" | od -An -v -tx8 -w512 |
-        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$used" ] || fail "$1 is unreadable."
-      [ -z "$used" ]
-    }
-
-    format_disk() {
-      start_mkfs "$1"
-      wipefs -a "$1"
+    make_file_system() {
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
-      udevadm trigger --settle --name-match="$1"
     }
-
-    # Mounts the data volume.
-    step_mount() {
-      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
-      mountpoint -q "$MOUNT" || lock_mount_point
-      if ! grep -qxF "$line" /etc/fstab; then
-        { awk -v mount="$MOUNT" '$2 != mount' /etc/fstab; echo "$line"; } > $new
-        sync
-        mv $new /etc/fstab
-        systemctl daemon-reload
-      fi
-      mountpoint -q "$MOUNT" || mount "$MOUNT"
-      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+    add_to_fstab() {
+      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
+      grep -qxF "$line" /etc/fstab || replace_fstab "$line"
     }
-
-    # Creates the data directories.
-    step_directories() {
-      local name
-      for name in $DATA_DIRECTORIES; do
-        mkdir -p "$MOUNT/$name"
-        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
-      done
+    set_owner() {
+      chown -R "$OWNER" "$1"
     }
-
-    # Starts the broker.
-    step_start() {
-      start_docker
-      compose_up $BROKER_SERVICES
+    check_out_commit() {
+      timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
     }
-
-    # Checks out cp-all-in-one and installs our compose file.
-    step_checkout() {
-      local repo=/opt/kafka-node
-      if [ ! -e $repo ]; then
-        rm -rf $repo.new
-        git init -q $repo.new
-        cd $repo.new
-        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed."
-        git checkout -q FETCH_HEAD
-        sync
-        mv $repo.new $repo
-      fi
-      cd "$repo/$DIRECTORY"
-      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
-      [ "$COMPOSE_FILE" -ef docker-compose.yml ] || write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
-    }
-
     main "$@"
 - path: /etc/kafka-node/support.sh
   encoding: gz+b64
-  content: H4sIAAAAAAACA5VaW1vbyLJ916/oaGsi20GW5cllMHFmGHBOcgKBD8i8YOJPWDJosCVFFy5jfH77WVXdLcmG2bP3S7Ck7urquqxaXZ288LNisriZ5a22WBq3ybxchJM8zCJ/LkzLM8UH/Dn88vF0crh78mV0YorHR1FkZWjkD/HUWBmNb0M3LKbujT+78Z04CUJ3lmQLvyii+Mq483NeZhLFRZhlZVqEAS95lYWpcH7k91in9cz6WC6cXiciTuKwbW4q8/KlOKeJSSCc3Vg4f3r9t8L56gmnuPdYAOYMhS16ni0uoO4sioPJ5cOkLCO5/jyZYqkgym9yg/8dWq3L+U0EgVPhBuGtG5fzOeSJb98+7w9Na/nH0cG3w9GEHh3SamUKJxEYGU3DNul7LqxfsWhfXLD291FhnOMdSxcvhqJj2ePY7ogL+m7M/AhbzcPbMNOKiGv/NhTFdZSLyyy5CTM759W7Yj8s/Ok1PoVimqQPwo8DkYWXSVIMhNWa59BcOEGciK+7h6Ot09HJ590DvfKjuPezq7xtGmxQU742G0aJ/UXIRslCP5hHMWSFGLfcH/3xeW/k5oF7fxus2CdwLesqolhZ6XYRdmJvRwQJ7ZbfWS1pFRasFjTbbALTkkJNaQXRUMk0AlgV6nJodKFfQwqpJ2gtEQXOtMjgmUsVKKIgS8JrXq//Go/X2AQ9/tynbxnsIuxxT9g7Yk2ijPx/tx/xzC52WGP6GofGPJdzYJ1fjZXof6gDZz2lWPuGl5SDlP4yFRJhY855z9n2ndlFh9WdXofTmwn7a0K+8S/n0lGVrFS6XDifRf/N9la/R5u+u47mocjYDnJ72j1rUey6jrsirzTyCEZDGr3VecR7rs0o7PZ6+FrSdrkoY60fx+bCfxCXm6EsTdIVJ2HqR5kgy8uwjoqudD58TmImub9I58pDl8hUlZ34AfsKx7kKi/wvmeYEBdUQOQZegfPb9MkIAhHNhmzoy3zovf2C/CnjYvjG64u88IsyH1Iuk5SnQ/ObKG1IdcTb15DanIYIzsKizGIOJB5HkfS6t/1W/OJt92HaPPwheqKpG9aGmKZcr91us4v+RgfT4qGmUt77Gx2UCWnoZEEjJ2kC3GUzLm4C2NxJCUmPvn09M41z4ZANgR7wffUauMmJqfzLL7FsjCSLczFDYOUiiRmJMsAPR1dXHCYMXOECjpxeA/sz8SqqZFa1Y2Wcnu2ejU6HblbGzYqRF2GaGxl0DoY9Ax8n/KaB1PSst92rd2NJgWx+HgLr493o+JTt2RWbtYn+6YbxrRHNxAsAbj65S7IAqvIkKjQkhlVeIrAnjEnA6Gj2QEGi36hhSNId2nfMJoriMtyBjUj2eSVpKDiNk7KAZRsiaqGt1qtXvHeB3/KHjgmWLd0rPC1b26fW4qkKylSe0dji8uj47PPR192DCW/WWa1t9xKpdyNjSC1oSSFwm9KZcayu3Da9s9l25AQXYUuopdVb855fhEOKqTAQ4AHwFoXSsJ5ZEQIxgED6WHMACIxBJpiT8Bcygmn1TImg/Q8vPcKoMFTfu/PkShlF1jylaD1fJ21ksDJIcllEYOSmDEjNobCdu9/rEBoI17XbpMI/mdbTnpHbT9IiSmJ/zv5RhY+/oIazGmZDQ/m9uSp73PKEtGJjzsu+dphH2R/lRZ09ojUNdJJQqEkrfxJdlSXttaqlE5W8GN6nSVaIT0eHI6Qrpfr+6PfPu18nH0+Ovp6Nvu4T+jCr86dFhPQ/2JvsHhwM97g0sO+f7sHqSH2JHLG22oSsKwqUSTuknMFAqy9MKjekDQVgCL4i2SMKx3TuZ6FwPmq2Wu2BRi8AVo3oI0DchBzAnzVCEcRSvSbiYZQsW3dRcS3yMkgAaYC+wic2GCzEux7QnCQaUz8PUVE9ZwXUMYiMtcGOYfrFtOCQh/kaC2YLVONZhVgVyBk7OwZoAtNIya6lkMAhXRwnB+PDTp0yjrQ8uGMhxsaln18T0zFlwc/nIZz7M1MXwsMJgeHS63a3V5LOYHGJ55pz/ABn6v1Em2/MjeF+q0fovpCPoNvNGHm5uZMi81NhS5fa4mx0cmig9sCY1RZ5ebVET5En2nWRpOsmS9KmxabJIk1gY3qvgukUP1OkpFyAqlAc3heKC3fFWSLtPmDPNWQJ+m7KRQnTUMavk7uJfKD87VPK4nORJPM2a06/6Mtvg778pNV5lIA+kXyGMAJKTVSNDDPINq3feEanLctMHb1g/DDIhKNmDaLMMvevkCEbKj+S7Eel5rnj/Jkn8cWj0uSRVWT+1+12H60lp7TrCvdx1cizt6+NuiZ56wVJAZTMEACULjHPFUZPnbuYNiwPjva+jPbJalqIfDN8AEMI78OpmDEd4lzRaP2b2QC/NWDwTEOZxjMrq5O/wtyfaliTVFLSAt57ES1C2sebnjKcHOH4aeSgvubAW7AbhyyZU5g6lGhhJqzfj47OTs9Odo838M8gvHdGsbBd54MYnZwcnbgvcrfbGbciYG6L+PlFpy26HXfsualN3ieYROVQ5yxVM0x3fGn9fnKE4+rk8/740n3xw6MzFzO4CUp8mIHSp/No6usjsX8HSv/RHhfg2YZ7jDCOqGCg3gDxAD+vXu2IuX91RaXw1VC8cA/AlcNsIFgpl9MYAotWXl5ity3r7ZZ4297CiSnfEuYWuPJ7NcB603y7MoDmxHZmoqXkt0WaAdur5UyRoOKSEvg31ZrlgjCY9+LUezHFysZGEbfRVNag510lB/yDd2TIrNjbDUQvioehbYOsTG/IjmWcy/jGcb0nWRb/9qrYpAmOjG45SYaoEwkLn9QZRUg4tfkTOCJ9Pt49+wT+TX9M8b+7f+xOuCKaVvVbxrVNk+kHnVtrtXj/NcIBcaPcUQVTKVKVnn35jNoTo9oq0tPl7TOoTeSEhhn4ZJrOS/goH7plnrn83p1Hl64c7E7nkaNGGC+oBNSk/EkRWOP8UGOGlOiKUYxSe8X0Xh/hTAJtuZ87cbvoLvz7ycInDOTjSe/1L2/evW10jPT2w5hPiA6S/k5tXwKkMoVGWJW6Ch9rsq83QvsmzqZDalEJAIctiAbuHR0eH52OJp8Pd/8HHuIukvb8lIgziRgoIzlqXbNeQQ1FpZNDTYLQlS4BkoPUXqaA0yv+vvtlBKY7z8PNXTmzhmIfPx+MzCq81ZBJmcqEURvz3iwkcmoRZUrncMdJCawWUZ5TcjrOjzIKC/lSS7zLoiKcRItFWVRdA3Uygx5OJGuUdhESl7mnt358+615dNuociyxmYDckKt9jTiXD46KZJwsXwy5VqakNXMuZSEu/JSv/Z5OxUqzJgfQHREZhmyqlIO4Uitw8utowcHc6PjJFEJxSf3pDcqsVB6RVzyAWvlpQR2FNZajQi9Ib8i+ED+LrkoinH6lmZ6u9iD/BOIKFZc6nt37WS47VuvsqaqgLSXcLwNMkdO7UdKuC6pk9QxajVDX6jo/fiAeAsS7Ub96mAlNVqdlNmdtSAkHOCCgUZolVKIepepPdDUaOwrWFcecxjLVKpXezan/xUxSzAjnjAIsYbpI/0NbKh89lItJJTOazUoww1wr8uz+ZS435nEk4Zn1A+MOEWzFcKmMDkDb8hf+X0k8x/H6vkstmUk0QxH3b4GYlF7D3qral85ADrg8BCQV+SZmy8MvA63bbVA+au4OrWUTJH5yOyuXOxblws9vRO/dO1TDcnpdHRWJ67NU7n2M9k5GZ7L7ofHd/M4YNuyaT47WEt0IS7nD54AiuLDR1EXuujBgHM7dzI+DZOFSIiE4P9RnVObxdGKp3pDznLxaxbRoQ7wag+7aW0OZSPZB2EKS1TepHu+j1cKujr7un0K77V67XdeqRoOxqpvhFeaHGTgYH+G4Zz4v6RX2PzaQeBJEKsyoIEcWxEW4SLKHykJ7NBhSgJC+WPh/JgDWB6JDJPhHmWQIG2qApt02yiKfcd7oTpwsRxNmOo3eycd7yabfv39PVPcG1TAmF2hCRAZoy3579U5VNkfSpo0gw4YQG7xCc0lEw96n0eHuKVWMmrR5FaLBMKEfQ/U0AXl7GBLYgpw0opePpU/Ct6AzF8IEkb/IiYjRC+xAg7WS7jhaQHs9SGk4e3atA6fY8unohG4I+MjBpZfDR/W29EpLUZdM5hOOPG/zzyyseIAUANCV3JwbPAoaqOaQBzbXFetw3ajNWh7sw00nDkRthldD0AfeYctakpb/+pe88FnVNy/0WqWNKgJ69lrXFTRqHnAw86bqQTpl6GzOPuGaS5VuEdMZJOHromYvdyiev7m6qNvGomcAGCdXWXI3y2t6+Exb6B8JJMnJEUGIxpiZdAo/zBE4AAX7aTsYoP/38nQFls66iaDGpqcazDILN/stfKzQleXZZUbCbm13H385f4PjU/snW604Y4052ebUpQepwfEbrGkqfrrs/HTqgqRUFm639W8XKtDxRTHFRnuhkT0K1YAWQ7JAFTwyo2Q7SI1BkDeBkGMN05hZGlXuSe9PKjlVWLKBVbIEYT7NostwwjVmfUizLSDbC5p+6NlFMuHXNh2DXfOl6doKuTic2xySlbr8QN3Yelbr/PsAZ+ZB69x3/sKP1kC0f211O23XHHvmQCxN7oLilznumziUysYmPb42V9RrZU3M5dgs0zHeW2W6JcZmHoY5PZ5bS2Ukan1sidUFfyVF6POSW9z5il6SIDmFfl2s2Flryfk0L/ksy5uRhzluENC+zs8H07jI5oOLC9e92hF4Mx6bF+54/NK9slUfAEPVNV/q5xRTeSC25FVkwymNdqkqRtayah4MZNJSzbH2Dr6dno1OBO1dRxMMog2ghlaAs9T7GDjXyMTi+mHFzfNGQ6rSYxqiQsz4DJ8rAvo33+gQjTPEtXDr26Ta+UareTLqrxE2lc2IEMevnuaJRObt7aoS60b1rbDs72NKP7u66MXAtvFnAuTy53wGvaSjQ4NEYUS/p6+3tQFkEjYjtOr05O53HaKyt87XUWKsW+1uaq+Vr3rXXMP4po0v2phr1TVr2aRYmp7waKz8EBZdLkya5K80uqr5GygFSAREbfC2fzikc6HZ6JE0PK9o0FO3P/cBPtcXyn4QAOtyMQEde98CrQ+xdf86yYv89jUFHXUkHQY8erkya7Q5PwcYW0slYeB4ve5KDP9PfG95vUfvXf/R2+63z7tcnaxWxNfianBbXQqoR9fUN9HKHtwGxZdkfovUKJLmMjD8Nc6cgAByAZNGZuvxlHsZFAgK3ypSyLf+dNWT2k9O7Zs37DSUW9ybxLLiC+wJwFYzLP5r7roWLMuaGuospcb0s93FOmqetO6YezKhka1PGMFyu2I/UfrIqorgJ2ko7ODA+jZOqt517epYXm184+avzPV1pNVqIgB3RPj88d3yLBNbkf9zSNjLZfeUZ6xWgH++aDHVbaSoZMCFaTilyswTTqSye2SC1UrgzSdE3x5TUf3xmHlu9yvWhGR9fVgjFBhTFBudY7+EMTow6Le0gyNcEgcdW9jnnmz+7uwYthJIhmh5P79r2x39PwNeDe2uOAbs4GCIgwIO7QBueagYCMiFCfMFOAZ2AExOybi+4OzN6qiko3DXppWgAfSwR/cRebLVw0rgeRtvktghrCqzsK1ZnW6dS8fXMWl5OtrKlCqHVHrgqG7Sikimvv5o+pFbs/nwmXYt0Xe6aV6/D5OA7E/nhLVrzflO9UKeE+oBHQcstEybL8DlSXz1ZgZij23WL1A9nCAigoQd61nqXFaLaQT+43r/uaELsCPkv4DPrF6Au+xOOEesQUBjHT0FNSYoAZftykrW8vjkaP/bHuq3vBh2LPVp1ZguM7utDNiXN0aVDNuufKj/P4H8YqoON2Nph+DTcVq1Vx7/SmDmMIXkR61Zt+No61MN5EtV5ng5NWUceeHiDVgRnA70SuudeAzhAeKV8CRzUldk3PT+fzypevVTKAAA
+  content: H4sIAAAAAAACA508a1fbSLLf9Ss6Wk1sE2TZTkISJs4uA2aHOwQ4QOaee4D4CEsGDbKkkWQeY7y//daju9WSnczM7jkbLKkfVdX1ruopSj8vx7O7adHuiIV1n8bzWTguwjzyY2E7fVt8gj+ff9k/G3/eOf1ldGqL52dR5vPQKp6SibW0jG9DLywn3p0/vfPdJA1Cb5rmM78so+TGevAL2mYcJWWY5/OsDAPaMk4nsBXvaPGfodNeBaSDG+dhOc8T6yYPM+H+XjzCFx5iN6F8+VJcwLt2HvrB+DZ8ZGT6gy3R79hiKHp9cQXQq88EShoIdycRbvnYF+5vMGNgC/cI/r62eTpiLtxAtEQL5k6jJBhfP43n88hEJYiKu8KifwGR6/gugmUnwgvCey+ZxzGsL758Odgb2s7i1+PDL59HY3wEiiXhEjZMBYyMJiEhfCGcfwK0A3GFT+FjVFrRVLTbTvthItwH8fHjRwCNNgMKfQLkOj+K8jZMrKkfAeGK8D7MFVDi1r8P4WtUiOs8vQvzVkGQdMVeWPqTW5woJmn2JPwkAFpfp2m5LZx2XAAWgHeSiqOdz6PNs9Hpwc6h4G2BKI9+flN0bCCIFU5uUw2QQaPEn4UNGiEiSP44SmDxEGYt9ka/HuyOvCLwHu+DpS0xkYcOqwM/0VQRJZKe97NwI+n/KIIUl6MTZ+rRjhISm05cr/8PmgqkvpIbGEDbxm4BHIh8FH3AxViYUMHNRRS4kzKHQ73WLIKEhwPv9wZv4PEWUMTH14OKfS57wELPYjIv8dET7lS8rm9QNIn1XdTXoMzQxwUPBnL+01qKwaeKDeuyzttV5yyPWKLE8paKFsy56LkffHd6tYEiMLkNJ3djOu0xnqV/HTePuWCwUUi0UOiNMuYo4R6IwdsPm4PeoFPDlBlJHe8LWmVYE2pCFonb35ICYzs4Sp64IWCe55qHzvLh8E6FmCcKfmL+mf8krpuywhTritMw86NcIJwsN1HZtTXHSKVS+LMsrp1jEU7KNIf14PFO/rHkS9IU8AynI1z3JiyLP1a0Hs+DkW21kgeIdzpWEIhoOqSzui6G/a1fQIjnSTl82x+IovTLeTFE5WIstTqjuIsyXFoC54qtN53ON2bjCdE4PKI3vQ9b4n3/wwAURRH+LnqiWsUTAAIsY64LGqrDTLseBtuhobbEof8tDJjUUTGWfDzD4dKm0O8sBVMDVgItw/GXo/PKJqBSmuE3YHTkDD2is8o1Si1faW6fRjFIzVNRhjPaDBhTLah3MuQMd30hQBDXfazxImpfXFzw4sIvBU8BvV0IHBMGyHyolpnflshZd4z6mPBl9O8CYE8301taF8JFfgLBAwtnoktmRYoC7zVJE9BgSUGgFCJNyCrksCdJZVd8TsmIhDOAYXIL5j0Xr6IKO+UeLK3TL0dDL58nhkdgnZ3vnI/Ohg588wDJrLAQmzHAH8VjPFNCgFwLpsKkBGUKc11muAL9FcELAkwzK3wMJ+LDJ0ErwmZJmHdJsPBYaIqbiA/KksyEm0+Fw1BYYVyEFg/6gOQscz8TLTSyot8S56PTzxYBJmDdMUFLjFvEIajD1z3cQnki4mualVGagJjL1T3ilnReyr151oeeoScI9TSZKKQVvkWZZqIimovjvo2oQsCcXxEJF1hZq0EHjR7qLvXbVFzwrMSwV3GXmo7qgIagwj47H52cEZm6oukO4j/dMLlHwoHgZmESgGuIPhzMtllQ1P7qraIe795HgdeUVhOB5a5B5941jbbDs1hNyN0ILZCn8UOaB7ACwSvdOwJggaDhKpKM8FK9wEE/iiWvp5m1ckZb+K5FixIHwHAeqyBubr44Pjk/OD7aORwTGO6SATGOoXYKfhkOWQ0IcKGB6iiiw2o3doFesDOF3xouDnINEvyT+owEgzkHR2NgqiNw4J9C1FM9SY/Bp5d9dFpCtR4w3I1trigxrhasvCeCECwKu0PgQZlrwKoFYNEqvK8Vf2wLz2t1JHMYh9w3mSAcqi+Gu0kfwFOlPW0DHNgLfGBkJ6cvNageZrp2cVSUa9n+W8xNlCY6K+ozKzZcSny57bQ/Nsd1THchfMxSYLSfjz+PQF+iot0b/XSwczTePz0+Oh8d7aHto7DJn5QRKN/D3fHO4eFwF9EjeHk3k5LOBpDh5QA9cMBaIoWi9i/bYgUHnxQn0ucLMI1IJTSBMNkZCHtDXF0xA4M9KP04lua1fMpCWkq8NB1KFosQjKEcF4ST2M9D4e6rUNIcPAMrwzsLZ4RWGIIy0x4Bt7L/9RCVt6KYBykYHAkI+I4z8a7XI21oTfwiFM6i7y7hlEirdoTWreLHHzGs5IiqYWzoGyjbDqncMelKeoVqA17epg9jfkBhHaB8wucyTeMOKSr8hV/+tT3gT5N0lqUADPj25Cuwb4LcjutL0xrmhXrjA9fdzssgfUjg1YNfTm7lnA4TGNbc6AjgxlhpRX4ZFj4G3/qD8kReiOoMmPPHRJia1Nrzwr8BJjEsBBLmGUF6lvheuO5vRZpcPUuUnglXcta73e6zsyBZ8DzhPS+Z1Yittt5InfJCaD3XYkUqD6FomSJNVu09CiyaNadPJs2WNu19JeI13gYNKVHr25r8QA19iN+3p1bjMOQWZ/A2A6qxyUenJwkfSxkGd8V5ygZhm1ixSTvc3jw+guDhlrw5dhdIbZBuRb+l5iEql0nqA1JGHHSY6igKCgv+jyoVj6KMZiF4F+JtT8LCM1w/i1yI+QvQkeDskb0v0LFxkf5hLpyfjo/Pz85Pd05q4aB4tlAju6NEtDz3kxidnh6fesGPovC6G5ftCPRmG0O/K2DH7oZ32fcyDGEL1FxuopMASvEBoLZUKfBTK5XFT6fHv4xOxwd72+xYayVD3j6IZhDmEElmcTTxlTfvP4ATt9+6LDHt4p3AGURoAcBc4Mc4fvXKkjMK2KaAX2XbebuJBNsU9qYNJgWMKbiU+msxvwaatJ2tTbHVqQ2cirbzRrz4j/AOIYgL821BSHt4RmqVj0Jt1xGxf3MDJhVAWFqgqdF7gCXk247IcoxB5CNQIZ3CP6i/bJEpPAqBOpIwdyvMbbHEABt4MpowF6w/dR7wJwdNan9JKxgMVZZPw1YLaPf7PMpDUIgT4B9p2UrSxRQwwe++tms4xy1RLp0FuA27YKB2DsBzcHm2IHl2I+HAQBk4L0GPYgKkRd/A/cPvJzvnP0Ooh39s8T87v+6MyfzZjv5tE9QtnCzBJ6cLdxmzHWxIOUR6UeFKEymRWTawYzXZWKcyOXuMBNicBKywdJe6tg79fp+n+Xy2ehqv1WnMwtIP/NJ3eeSfHEsQFpM8ugYDqQ8e+KEhlgLZv2U5R/tiCMEps6UNjJakD8DQThs+YFQNfqkas5/GcfqAo+AAcZhrDPsk+m97YDkXkjltVIQ5zADYpAMg8QePxxeMCHIjkElKN+pGiWAQBUyrsMjSJMA5SBTWxphaNujOXEdJqiyeg0QUQ29e5B699+Lo2uPB3iSOXDkCz5cP90Hcz7oz/3E881F5U26g9+b923dbRkZa8UKYUCYHA8cHUTH2C/lbKDstFaVk7iqyUbsjsKhwldTN9AIQb5ToBO0efz45PhuNDz7v/Bt4FpVax1KD0F7jEtsSM1fua1c7yKEQkfFQGdfLgUS3hoCqHX/a+WUE4QDEsE2s3KkB2P7BoZSlatnxnB0GhVf/7YzdfrXCPMPEpOtmyIKzqChQfbnA1VFY8ku5IP4eRzNwJ1hJVRtw1M6mn37moSaaEmcpYeulUmVrJHJZgRKOqNGhfHX6DiUwYCUdQjOHzfwcJhhxURcHSMWGaZCFDnhcIyGoHYkwNuMoXm11GMJXpvPJbTWGj+4hj8oQaDKblzodKvMkAL0bsQ+neBZknuKVfj2Z8i8zkdJ0FZWzR+SpmB60Hz+4kq6UzsLJGR6fQoDjqxqt5RdJaXKXUOsPelKFa1gAwabzRDg3XjLbzhBfOIXjk5PR3nj/+HR8drKzO1qrf2kB3myc5Sm4iYV2pvGb2qM+xDj0LAooVoO/FKq1M4rLf/Pv/Y5RHvBwpufAKIq0vHs/J81D6ttD1W3DsU9VOktmL/i9IuBdRPwPa9iVBAGtONJ14f2QvyL+VcRTBXxmbEAoMKyafoFb3EYzMktGiUkeXD3dKUFCX3uah+G4yPyJYdCc/S+Hh+PPo7Mz1E6cLYym4+vYT+7UyYEfDZPutAjzNjriE35WYkJa8Uh2h5oAYJ1GN3MM7nzNHc2Zkp/4TyBuID7AEmD3cQoGBosn7F9QZlKu688DGMUzulHaqaheZRYMbSxhA83wO+gsOKbQql49ATgyXJzM85j2x21dsC8CYABWuCnIsTOBXoHSWoNTgNOMnfRGGvJ1s74/CcFi3fOiDtFkln2bhpI6T/PZWC8XTadziGEKte1axPn4jXl0+E/otABoLrgrIG/lcCGpDcZ205/5f6RJHCXzxy7m6pGV5glIWBSjphv2lholqeOJuzBt3Cxn4T9DzsQr/u4YGpqrOuro11WZmiugUehUjJ+kslqDzgyoVR/WAFYuhMM1wK7YBwHCZJBZLzSLmXAE82SOMZECp5IqKhrdpjFENilACCwOCqIrdkpZRV0tGplb2xbXxQkjXa+jk19XJVcjVK1gzVw4Sta29SK4KtFrVIxTIA+Koy5VUJMVK1X0ozAUZ41VuelZYNE5NsgM7mKtdtbFUoPt0LI2J3RUQGuuZMCBCYw/wjwthq2vF6J3teG0BD5T6mDYEr1Ffwt8T7+YRJF6h4Hou6tuZ/EeYiRVtL/Huv174T5g1YvTixjM2p6jt8Bw1nP06s9tp1oWF/MyKllXBOYIQ7dIsJl+iLIQfoPeo8eZfxeaNSF+Oweu8oMZ6MXo5gYYhOSpZJcUGM2dYa5gKJO9JCWk0KWz0CgzfaueBcfQrP9YfhCMy3Q8BaivvzOPvlT1oRW7Uh2xn0gWl4VSNUBXp7riS8LLURl0ScE4WCGGQWb4wJWiagC966ZAFU71gYtcvW8O4cj/nrccavBbzkC8GPLbljn9k7lAEj6oZASmHle+kWzM7huvjUcjnAj8cJYm4MHGqR9Uai0nbo5qRV48XXJEKM5BT2Rv53xnvHdwOto9Pz49GHH+uFmi86Tzzy5dCcSFiPmH+fYPN40RskR5/L9H2OVCNATOGoNXiPFbfTHpbhC0BXrfZRNSWUHgWV0jRTaf+XDcvXfvLOXjyoKBidnZaPd0dM4IySqIsL/S5sOurWsQ2LjCB6HCKeqCcMVHwe4YENoDZZmEsZf7SZDOPLIHdGpqY8KF0i/qzWoRR0XfuCN74ZhtaLW0Uw6PZv4D03tMgIUZLf3gbSw9qlPhCIAXfXR7lUgUAmgW63CAKZ9xJipRtN1uoWCWKrwibm20Qhb50EbWNB7Nio06UdRLuqL0F7w/MyC3HvyorFxBI2xzZIrubHSK1upM1gmQrpUsr7rHHghDCuH0k0v6xk2nU+BLl3QZveFQreaBVklrtYMu9NTla7XObDrmMuwyEWoK5LpN6s6wEchK210Lh+SrGvsvGpTyeJC3JIGg2oOM6YVBX9sUTgIaFh1P4jkgnSMqKlZcj+tyZY7pWnE7FcpYG4Tz+GjvTLwSW71ORxayQc8DN6mZtbYpYMlxFmJtwsw/d5peWJW2VHXw1Q+Vq16B8VED19H+wxgOhKhP/hqbGRlwynxSYetdpDLTYBLaOpc2dE5Go9MzYeYkhy0VQWIpyXXRRcJERBBiLuFcuWjKVyW0Kyw49ayJovOsOmn3d5BYWkfH48PRzh5CpTLLbbf/TPmi1goJzcC2yhPT4gXxMfqYQxtz05tXG5fXjs6rX17bVjUFe63qaHUsXmWI3TrKRTqV+Wxwh9Xi3gtyljTYzwdFbn7ObNl7WC2tnUaVHh+Hj5MwQ925ODw+O3eXoCSlg89AGP0nBhkf0nmMFW6s6lHviUrup4mirJqvjq2xY61qQkKrsgKyk+1EtC7LCuvLXy7PXrW4P28TPiVVaWPO2QPD2GhSCy4/YaBfmThMClBpUUYSsgKr0SPQVL+PjhOowwfYB2V8kxrQnH5XnFHyDElgslWxiZ1nHNOAywVkAWrJ1jRbXFr2AcS9JbpqcVqUm5RWgJANbH2ezozVco1+s6AVxqB43ZjYtNAOau2tQWE82qGzYTIqJqn+hAtxSI0HK1b7m7yF+4tv6y/NcrhjreFJ8RJVX7Hhj9pjZ2mOLDeBwy7UEYBjKxpU9bF9DYgPjFWmHPKBtpnB0YEPXMFCRIPoawJ0Swy7zVGZoYsNgsrNYaOb4ZoElTdWc8a63NDzemv+h60WllwNaF3XjWbBpioBtICB1heagvksc7GHwHXl9lW1I4A9AopyZv6je/1UghHtMwzwjhvJHJyLHSVmS+PFhXAUukOxsT/aOf9yOgI++HV0OAaP+fh0bwO9LD0I/P6N09G/D8DjOx1LSVTjqI5YIzjnIVWhnvFgBnZpHFZbXP3Tpb4GORVzUXHM5TXXYG0zKwuHCR5PNH2ifdjCmsyn7GtlBT8NxYdeo0XbVAPfKKd0sXRKBu7VLloKmA4uqQ9M+xv4R+UT1hWNogyG5Fl3iVadDYvOLMp9uP2ELetbnZWk7PyYMDYam/YfuRGeJbLPeWllDGVG32U61WvxyOqwPfi6HNUayyNkeg2kGLgZztnuz6PPO2eYQa3I3de5RkHHAnhlKSiApyHadn9SYlWK6Tghs4HUk1A5C7nkDz+IjeU31Wm3Ald2KDS8x4JdPpCGDAQCIpbrOJwVZumUOOtPCwzfc7LhOGgrjDak0yLRdl0FVqfuftJ4xWKr9kktbSuPU0PB5gC3ZJRgz5qzynEC0TdBCVHvtfAqErwa2gyGaDsLXusf/9hw0H4ugcWkReQP0uGVBFIr1PRxdYAEQTVIFxM1TJw1N1x2xZlSr9QPpuZ9c3ud+f270XuDmkxvXbnStKliLp7ZrCCbobhqDK2p/CwdemlWmr2yVRXKwe9VJlx2b+JLSmVgfjdKIkryVG8ngflAegA2RRrOorICGCdPwxJ8CdlhbOvUiJ7Ovyg4QQ7DB89RKY3/s5slL1GvdnafZjHG+o1u0NVBCuNm8RILMmuWVPRo7o6hu+iywjIXGtaX5bBxpTylepOpGcgFXnApqrbMWFrlovCcp8CFXTFKYvD22F9V1wSOZeyI74CXg/mEnLcA7A1qJ47tQNNjXwA7fcUt+Jyh7LiGQQkqQTwQZBtsG1KV0tVknWxm7FmP02J8k6cP02K1J3s1UYCj6WGGJm8iWhnozhiYUrjUqNVYQGqaag1dnGEBlWTjZDbeUpqFfoFVIioSVI3naAjfaztIlT2MaBksbLxWATe1aDe+/3JweLhWgzb2zCahkePsAAu+f2vYXsSSjFeM9xOqaUX0R2jM8sQALPZnHYzLA5PsIydxu+NUuBhiSq1qc3gwqO4EYROsvAM0ERC6ydRKRU1DI8QRSOnww3vdabpaSNUCIMduccT9HQIMedlOR5VTNVGbOpCzfmuKt6ZyVOZeGaFVvahTLdSGKwvR3BIhGtkpI0VIib81e0uXleqvrtT5RteEvn1T48W/r92rrv5HDdAqNHXU0GMxUDOubcDhCiIxWYGJzAuQK9KE/ZsVczitqhXVQEh6MEj4eTZECdW2mbKblhygAjAVFMmiJ8yh/hFL+zSynqYXcWhUZflJCcisqEqEcNus7cjF7Zp5r8+UuaY+5rC5v1TzMDUjjemV3LS2ImVIWRuYOVMk3apLgX0perlGQ7ckDP1UZOH3EMIXEz8LGQhVQcIe9fbF1+2rjc52+8J3/4Af7W3R+We7u9Hx7Mu+vS0WNjWgwy/7cmBvCpsbzPHxjb30MJmQ+QWqmiIQmx1FQInIa3vt1i1svPTsl/bqfJ64uLTn2aWN/bCb4tIuwrDApwtnMcC23E2xvKL3iBx+WFDrebHElwgBD8ZfV+SxGyBw3Uvjf3GxPYEAMd6+uvK8G2wJvbi8tK+8y8uX3k2LLi4arGB0pKsIe7XtEwIWZ/fwC4ZxAiFXrLyNfdxykNYJi8G2ewtmqbx9gpeoZm9BLeviVXWGf97bgpk/Xz3EWP/H60EfVPwlbzyw/IMD1Pp6ibWYlqHC6abQbykYWz+mzrRr7JUxsicwZtBTV18VVza1UI3vdONt4X1VvMbOGN2REpfq7oKXtdYbOa/TCC2Zct53HRSbs83NYiPlytdXDuuXG7QLhK6uckWeQiwCVhngP7HJ66BuGAYsbtc74Bjm2xRISMQk+iUsMTrUHbMq9rBPuelQPgtuzc7pbi7bA9L9zXC5lqw3tRf33dVve/ylQN4gzaLWVWqtZpgbjaDrW6Sr3ONKR/Fdgikva1lpFMfrir1UQUZGKOVMIDpWvr4hxFh0veqOr6a2WbsPghwbtRQZ5bMYg6v1sX1DDqzwcWZx/wblGK8PuDQXXy7tjtEGh1c41AJRYrVQ5vq97gb+eTfgvx/gb4eSRu2ILiTLCR3ZXi4fPWoqN5KydG0BvqTxfYipfFAyciiqGji35AbUIlKFzpCaWBKy2MZVizprNC5mzQt1Ra3WsOg3GhYxG0btBaK1WHTPaMZyqS89SSWnPBtecfUaPDLihbrdBqi3TkPtgbT7r991Woh/7ebcq2GrK05AGUGE9ISpDNTAs3CW5k/bYl7g2Rczn5qAAYiMMsyCNEZekQPzY91WdSmjkhPuA0ECzjNU4bzptitbR5ey31PiVwt8CfJCcFZHs1LjPTGUpCuAk4WTEimLRJS476JwLJcC3vwMvLVLyRP18YQW6R7BOQC11eW2Srg6kv8GyHkbJz72qiDDbcwTCfJGR4o8MMSXbKMIAfcAXl5QOMywyoYXOaRDjI0PrdFjhILa7sHBdIx7MVgvSlxU7aAaESxGVt360RtKDlSJTIN8fBduuKbN/IGSvv3G3Sg2U/4kRrNTuzayoV9w3qkasOFCODnPzBcqG6veTEM47jysXoBldYMIPU0AX82S2clqGTOtWr/OYMACQhvSXzBZebVBPYtr7KOmqIi7o4jkLE5Oj/e+7IIfwtcuXYe/LI3JnNnuSPIN5EnIFUAnqdOQtoA/2PKqBOYunA0x/A+Iebs6kec/UiBxmMG6zwqq7oarKI+ugCGu2BvocmjV3yYwlqDZeKP6nQ4YQd/FK9Ffkp2U99Gq1rt5EsmeD31xbm8mtt68Yd4vygD/cxKYmGHjH8i/Rp6mK9OP4uNH0Rod77esiy+w6pW1MwVKDWXDoxxk/a+flMWwcd9Yf7044x9X1mmI1/9oCZQOvHhqjR7DCV7CGrp0LaC4jsyr480rdNY5Vyhwxlk4GfZ7M2DwiwPG84ogCYOfnoazeVxGLoh03i1RoZUWYPHf06OG0TeIsko9C68tHU/XfamIwgSAgcP1BJAT1tFOKrphpU+sg5skzcOzg3+fHJyMhklqwdJJ4OfBMecnpA/7SgrMf0OV+uF3A5NtUI2skOeUHbniM2rrYj/Nh1TSWkeDkzxcTwaze/ovAS1vlXATV5dCLA3Xwo4hRnBRhQOxICJCpQ0RHCmwHD5RGEfKFgO76yjD5/6H993++26v2/cGW/g+CKc+sJkrvQo3A0EsML5a2NeggOtzBu+9wVuchZkm+DR4t7xa/vdMiXnBvyekf5njzBuNf0k8jUsK6+VT8akfP/hPxV9hyZVLPcaeqxd/yvzJVZ5t1XTdGLTy30eoinr/D1hRRNAQSwAA
 runcmd:
-- systemctl enable kafka-node
-- systemctl try-restart docker
-- systemctl start kafka-node
+- kafka-node units

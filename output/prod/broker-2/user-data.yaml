@@ -112,128 +112,30 @@ write_files:
     COMMIT='22c78d174b0974e79910890866965fffd55caa52'
     DIRECTORY='cp-all-in-one'
     NAME='kafka-2.example.internal'
-- path: /etc/systemd/system/kafka-node.service
-  content: |
-    [Unit]
-    After=docker.service
-    Wants=kafka-node-boot.service
-    [Service]
-    RemainAfterExit=yes
-    ExecStop=-/usr/sbin/kafka-node stop_containers
-    TimeoutStopSec=10min
-    [Install]
-    WantedBy=multi-user.target
-- path: /etc/systemd/system/kafka-node-boot.service
-  content: |
-    [Unit]
-    After=kafka-node.service
-    PartOf=kafka-node.service
-    [Service]
-    ExecStart=/usr/sbin/kafka-node service
-    RemainAfterExit=yes
-    Restart=on-failure
-    IgnoreSIGPIPE=no
-    StandardOutput=journal+console
-- path: /etc/systemd/system/docker.service.d/kafka-node.conf
-  content: |
-    [Unit]
-    RequiresMountsFor=/data
-    [Service]
-    ExecStartPre=/usr/sbin/kafka-node check_volume
-- path: /etc/docker/daemon.json
-  content: |
-    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+    PEERS='kafka-1.example.internal:29092,kafka-3.example.internal:29092'
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
     #!/bin/bash
-    # Runs the STEPS of node.env at boot.
     set -euo pipefail
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
-
-    # Formats the data volume if it is unused.
-    step_disk() {
-      local disk
-      disk=$(find_by_uuid)
-      if [ -z "$disk" ]; then
-        check_disks_readable
-        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
-        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
-        format_disk "$disk"
-      elif was_mkfs_interrupted "$disk"; then
-        format_disk "$disk"
-      fi
-      rm -f "$MKFS_MARKER"
-      sync
-    }
-
-    # Unused EBS sectors are zeros, or random if encrypted. Used ones mix data with 8 zero bytes, or have 64 bytes of text.
-    is_unused() {
-      local used
-      used=$(read_samples "$1" | od -An -v -tx8 -w512 |
-        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$used" ] || fail "$1 is unreadable."
-      [ -z "$used" ]
-    }
-
-    format_disk() {
-      start_mkfs "$1"
-      wipefs -a "$1"
+    make_file_system() {
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
-      udevadm trigger --settle --name-match="$1"
     }
-
-    # Mounts the data volume.
-    step_mount() {
-      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
-      mountpoint -q "$MOUNT" || lock_mount_point
-      if ! grep -qxF "$line" /etc/fstab; then
-        { awk -v mount="$MOUNT" '$2 != mount' /etc/fstab; echo "$line"; } > $new
-        sync
-        mv $new /etc/fstab
-        systemctl daemon-reload
-      fi
-      mountpoint -q "$MOUNT" || mount "$MOUNT"
-      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+    add_to_fstab() {
+      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
+      grep -qxF "$line" /etc/fstab || replace_fstab "$line"
     }
-
-    # Creates the data directories.
-    step_directories() {
-      local name
-      for name in $DATA_DIRECTORIES; do
-        mkdir -p "$MOUNT/$name"
-        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
-      done
+    set_owner() {
+      chown -R "$OWNER" "$1"
     }
-
-    # Starts the broker.
-    step_start() {
-      start_docker
-      compose_up $BROKER_SERVICES
+    check_out_commit() {
+      timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
     }
-
-    # Checks out cp-all-in-one and installs our compose file.
-    step_checkout() {
-      local repo=/opt/kafka-node
-      if [ ! -e $repo ]; then
-        rm -rf $repo.new
-        git init -q $repo.new
-        cd $repo.new
-        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed."
-        git checkout -q FETCH_HEAD
-        sync
-        mv $repo.new $repo
-      fi
-      cd "$repo/$DIRECTORY"
-      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
-      [ "$COMPOSE_FILE" -ef docker-compose.yml ] || write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
-    }
-
     main "$@"
 - path: /etc/kafka-node/support.sh
   encoding: gz+b64
-  content: H4sIAAAAAAACA5VaaVvbyLL+rl/R0XGQ7USW7ckymHFmGHBuuGF7gMxdgOgRlgwarCVaCMT4/vb7VnW3JBvmzDlfwJa6q6treevtaueFlxVudDvL2x2xMO6SeRkFbh5koTcXZmtgig/4d/D546l7sH3yeXJiisdHUWRlYOQP8dRYGo13Yycops6tN7v17DjxA2eWZJFXFGF8bXz3cl7GDeMiyLIyLQKfl7zOglTY3/J7rNN+Zn0sF0xvEhEncdAx15XZ2BDnNDHxhb0dC/vPwfCdsA8Hwi7uBywAc8bCEv2BJS6h7iyMfffqwS3LUK4/T6ZYyg/z29zgv+NW+2p+G0LgVDh+cOfE5XwOeeLLl73dsdla/HG0/+Vg4tJXm7RamsJOBEaG06BD+p6L1q9YdCguWfv7sDDO8Yylixdj0W1ZF7HVFZf03ph5IbaaB3dBphURN95dIIqbMBdXWXIbZFbOq/fEblB40xu8CsQ0SR+EF/siC66SpBiJVnueQ3Nh+3EiDrcPJq9PJyd72/t65Udx72XXecc02KCmfGw2jBJ7UcBGyQLPn4cxZAUYt9id/LG3M3Fy37m/85fsE7iWdRVhrKx0FwXdeLAl/IR2y89abWkVFqwWNDtsArMlhZrSCqKhkmn4sCrU5dDoQb+GFFJP0Foi9O1pkcEzVypQREGWhNcG/eEbfL3BJujrT0N6l8EuwrroC2tLrEiUkf/P9iOe2cUWa0xv48CY53IOrPOrsRTDD3XgrKYUa9/wknKQ0l+mQiIszDnv25uePbvssrrTm2B667K/XPKNdzWXjqpkpdLlwt4Tw7ebr4d92vT3m3AeiIztILen3bMSxY5jO0vySiOPYDSk0TudR7zn2ozC6qyGb0vaLhdlrPXj2Iy8B3G1HsrSJD1xEqRemAmyvAzrsOhJ58PnJMbNvSidKw9dIVNVduID7Cts+zoo8h8yzQkKqiFyDLwC53foleH7IpyN2dBX+Xjw7jPyp4yL8dvBUOSFV5T5mHKZpDwdmt+GaUOqLd69gdTmNERwFhRlFnMg8TiKpDf9zXfi58HmEKbNg2+iL5q6YW2IacoddDoddtFf6GC2eKiplB/8hQ7KhDTUjWikmybAXTZjdOvD5nZKSHr05fDMNM6FTTYEesD31WPgJiem8i8/xLIxkizOxQyBlYskZiTKAD8cXT1xkDBwBREcOb0B9mfiVVjJrGrH0jg92z6bnI6drIybFSMvgjQ3Mujsj/sGXrr8pIHU9F1vu1/vpiUFsvl5CKyPZ5PjU7ZnT6zXJvrTC+I7I5yJFwDc3P2eZD5U5UlUaEgMq7xAYLuMScDocPZAQaKfqGFI0i3ad8wmCuMy2IKNSPZ5JWksOI2TsoBlGyJqoe32q1e8d4HP8oOOCZYt3SsGWra2T63FUxWUqQZGY4uLo+OzvaPD7X2XN2svV7Z7hdS7lTGkFmxJIXCb0plxrK7cFj2z2HbkBAdhS6il1VvxnlcEY4qpwBfgAfAWhdK4nlkRAjGCQHpZcwAIjEEmmJPwGzKC2eqbEkGHHzYGhFFBoN735sm1MoqseUrRer5O2tBgZZDksojAyE0ZkJpDYSt3vtYhNBKOY3VIhb8z7UB7Rm4/SYswib05+0cVPn6DGs5qmA0N5fvmquzx1kBIKzbmbAy1wwaU/WFe1Nkj2lNfJwmFmrTyJ9FTWdJZqVo6UcmLwX2aZIX4dHQwQbpSqu9Oft/bPnQ/nhwdnk0Odwl9mNV50yJE+u/vuNv7++MdLg3s+6d7aHWlvkSOWFttQtYVBcqkHVLOYGBrKEwqN6QNBWAAviLZIwrHdO5lgbA/arZa7YFGRwCrRvQRIK5DDuCvNUERxFL9JuJhlCxb38PiRuSlnwDSAH2FR2zQj8T7PtCcJBpTLw9QUQf2EqhjEBnrgB3D9NG04JCH+RoLZhGq8axCrArkjK0tAzSBaaRk11KIb5Mutp2D8WGndhmHWh7cEYkL48rLb4jpmLLg5/MAzv2JqQvhoUtguBj0eptLSWewuMRzzTm+gTP1X9LmG3NjuL/VJ3SP5FfQ7WaMbKzvpMi8VFjSpZY4m5wcGKg9MGa1RV5eLdFX5Il2XSTpqsmStGmxaRKlCWxMz1UwneJjipSUC1AVioP7QnHhnjhLpN1H7LmGLEHvTbkoYRrK+E3y3ZVfKH+HlLJ4XSTJvMOa0yd689toKF9pdR4loLuSzxBGQClX1cggg2yz9RvP6HZkmamjF4wfBnE5alYgyixz7xoZsqbyI8l+VGqe2/afeRJfPipNHllF5n+9Xu+xteCUdhzhPC4befbujVHXpMFqQVIAJTMEAKVLzHOFcaDOXUwbFvtHO58nu2Q1LUQ+GT+AIQT3wVTMmA5xrmi0/s1sgN8KMAxMQ5lmYFZWJ38FuTfVsCappKQFvPcijALax9u+MpwcYXtpaKO+5sBbsBubLJlTmNqUaEEmWr8fHZ2dnp1sH6/hn0F4b09iYTn2BzE5OTk6cV7kTq970Q6BuW3i55fdjuh1nYuBk1rkfYJJVA51zlI1w3Qurlq/nxzhuOru7V5cOS++DejMxQzORYkPMlD6dB5OPX0k9r6D0n+0LgrwbMM5RhiHVDBQb4B4gJ9Xr7bE3Lu+plL4aixeOPvgykE2EqyUw2kMgUU7L6+w23br3WvxrvMaJ6b8tTBfgyv/oga03jafLg2gObGdmWgr+R2RZsD2ajlTJKi4pAT+plqzXBAG817sei+mWFrYKOI2nMoa9Lyr5IC/8Y4MmSV7u4HoRfEwtiyQlekt2bGMcxnfOK73Jcviz4MqNmmCLaNbTpIhaoeihVfqjCIknFr8ChyRXh9vn30C/6Z/pvjP7T+2Xa6IZqv6LOPaosn0gc6ttVq8/xrhgLhhbquCqRSpSs+u/I7aE6PaKtLT4+0zqLlyQsMMfDJN5yV8lI+dMs8cfu7MwytHDnam89BWI4wXVAJqUv6kCKxwfqgxQ0r0xCRGqb1meq+PcCaBttzPd3EX9SLv3o08wkA+nvTf/Pz2/btGx0hvP4j5hGgj6b+r7UuAVKbQCKtSV+FjTfb1RmjfxNl0SEWVAHDYgmjgztHB8dHpxN072P4PeIi7SNrzUyLOJGKkjGSrdc16BTUUlU4ONQlCl7oESA5Se5kCTq/4+/bnCZjuPA/Wd2XPGop93NufmFV4qyFumcqEURsbvI0kcmoRZUrncNtOCayiMM8pOW37WxkGhXyoJX7PwiJwwygqi6proE5m0MMOZY3SLkLiMvccrB7ffmse3daqHEtsJiA35GpfI87lF1tFMk6WL8ZcK1PSmjmXshAXfsrXYV+nYqVZkwPojogMQzZVykFcqeXb+U0YcTA3On4yhVBcUm96izIrlUfkFQ+gVl5aUEdhheWo0PPTW7IvxM/C65IIp1dppqerPch/vrhGxaWOZ+9+lsuO1Sp7qipoWwn3Sh9T5PRemHTqgipZPYNWI9S1uva3b4gHH/Fu1I8eZkKT1WmZzVkbUsIGDgholGYJlahHqfoTXY3GjvxVxTGnsUy1SqV3c+q/MZMUM4I5owBLmEbpv2hL5aOHMnIrmeFsVoIZ5lqRZ/cvc7kxjyMJ31k/MO4AwVaMF8roALTXXuT9SOI5jtf3PWrJuOEMRdy7A2JSeo37y2pfOgM54PIAkFTk65gtD78MtE6vQfmouTtuLZog8dLpLh3uWJSRl9+K/vv3qIbl9KY6KhLXZ6nc+5jsnEzOZPdD47v5lTFs3DOfHK0luhGWcofPBkVwYKOpg9x1YMA4mDuZF/tJ5FAiITg/1GdU5vF0YqmekPPsvFrFbNGGeDUG3ZWnhjKR7IOwhSSrb1I93ke7jV0dHe6eQrvNfqdT16pGg7Gqm8E15gcZOBgf4bhnPi/pEfZ/YSDxJIhUmFFBjiyIURAl2UNloR0aDClASE9E3p8JgPWB6BAJ/lYmGcKGGqBpr4OyyGect7oTJ8uRy0yn0Tv5eC/Z9C+//EJU9xbVMCYXaEJEBujIfnv1TFU2W9KmtSDDhhAbvEJzSUTDzqfJwfYpVYyatA0qRINhAi+G6mkC8vYwJrAFOWlELx9Ln4RvQWcuhAkiP8qJiNED7ECDtZJu21pAZzVIaTh7dqUDp9jy6eSEbgj4yMGll8NH9bb0SgtRl0zmE7Y8b/PHLKh4gBQA0JXcnBs8Chqo5pAH1tcVq3DdqM1aHuzDTScORG2GV2PQB95hu7UgLf/xD3nhs6xvXuixShtVBPTsla4raNTc52DmTdWDdMpIxIi8GLVM8kE+tsTcqfq8/fHztnuwfQjmc+Ieb5+e/tfRyS7RwyAbe34UxiM6uJhP4QeWNrhq2PnpLBIoxvZnQAI7/ibJi9Fmv993VDLlyCXbRvnxbEwJ4inhl/nj9hMGUi++SbNX9JVHC6LX//sZBPr07LRDeQn0MSUW7ex/wZnzZINn/SGp4HjYG/b6G4DTkvLvOEuKZJrMgZWAhi8ne2f/4x6fHJ0d7Rzt28f723uHZ5P/PltuIK7nO4h5sIUsH1PZpj2qC5eJsHbhiheP3pxuHR7oyg66W9rK1AFh4zKzIT4RxXTSS/hSrtkxH4vn7wcv6+a86BsoP+51lnyf5TUJf6b59rc0neTkyFPkfMznlRTqz+El+M162nRHaf1reZrnSGfdhlBjPR8a/D0L1rtafHjT9fvZZWDl9mbv8efztzikdl5aasUZa8yQNqe7EFDHAhBrz6bi5VX35amD6Kss3OlU4QoV6JCo+HijidPAKFU7gMns8ipFJW7Jppsag0BtlhvOaExj/m5UCCe971ZyquRnAytI8oN8moVXgcuVfHVIs/kimzia5OnZReLyY4uaDY65YTqWqg8MGh0OyUpd/kI973pW+/zr6LLbGbXPPfsHPrRHovNru9ftOObFwByJhcm9ZnwyL4Ymjv6yfUxf35hL6mizJubiwizTCzxvlelrcWHmQZDT1/PWQhmJGkyvxfKS35Ii9HrBFwn5kh6SIDmFPl0u2VkrEPgU/bhjwJuRR2Zuw9C+zs9H07jI5qPLS8e53hJ4cnFhXjoXFxvOtaW6LRiqLlNTL6eYyn3xWl74NpzSaEqrkt9aVC2akUxaquwagQTtXUcTDKINoIZWsL7Q+xjZN8jE4uZhyVcUjbZfpcc0QB2ecackVzT/L95RqwIntRvh1Hd2tfONdvP8OVyhxSqbESG2V32bJ7L+bW5WfEdfB9yJlvX1gtLPqq7TMbBj/JkAubw5n/Sv6IDWoKoYMezrHxFoA8gkbEZo1U9DZdIhKm8w+NJPXOgLDdSkFZJQ75qZAt9n8nUmM9qaGSyaRFaTQB6NlR+CosflXx+llhpd1fw1lAIkAqLW2PHftEK4nK91ohqeV2TzqdufewGf62t7z/eBdblwQXp/aePwFGDrHpXh/O4NBR31fe2qNi/NGm3OzwHGrYWSMLIH/d5SjP9PfG0P+o+D98PHweawc97j6tRqh/zjAzW4o65e1FfH1Pf9yh7cbMabZH6H1CiS5jIw/A1O9oAAcgFTcz4TxVPuGFUMpdetqDf/toIu1JiQrPZG1n/HQEP5ImGdvlesjD0B2GqGxb99QlgJlkVNwHWWUvv/2R5uHTVPGqTM8Jk2ygYzjNByemI3UfrIqorgJ2ko7Dhp6DtPqXrPsarmR7XxtfvVMteXvhX5YgTgvhMzq6+tQcvEVuTvs4S1WPROecZyCfjn6yxT3fmKSgZcmAZTqsw84UQqu0MmWC4FnhDh22HCr18e82mid4g1IVlf0tYIBcYUxkb32AMl9bsw6Je0C2aXxH7XEtb5QLbYt7YMSwkkQ7QHP73vWF39+4tXY6snQAOvcPzGcawsCLjl0W0kIBcmzCNwDOwAmJyScT3B2ZvVUUkNh55FK0ED6GFN7kPyZLuPlcDz1p4ksU1YVWZBR7M6fUEhHV/HZGugo61MqXJIpUe26tkticrrS6amH7kBno+faYrTIYnu81dvHSUge9M5Ye3KFUi3eiBPY/WArg0WWqbNBzgxkfjqyQzHJ2yzfoDqYfshESTsWM9Sp99aTCPwH1e7/A1dgB0B/ydSXi/Adxl2MEesQUBjHT0FNcYvAZedykqtBTj/7pcd1G95/W631KtlY7rM7I4y4FDey1UyLKvyof7VhnxjqnsExtIuwadtt2uvPP5IYOYgheRHrVmva2vrUw3kq2vmeDm1vmx5rTUYsSI4HeiVVu87MIQHiFdiIJmTuojkq4X/B/jaBSa5KQAA
+  content: H4sIAAAAAAACA508aXubSNLf+RUdlomEY4Sk3E6UWY+t7PiNbfmRnNnDdvRgCdmMETCAfETW/va3jm5okJLJ7IeJBfRRVV13VU+We2k+nt/MsqYtlsZtHC7m/jjz08ALhWl1TPEB/hx9+jgaH+0OP/WHpnh8FHm68I3sIZoYK0P71nP9fOLeeLMbz4niqe/O4nTu5XkQXRl3XkbbjIMo99N0keT+lLYM4wlsxTsa/KdnNdcBsXHj1M8XaWRcpX4inD+ye/jCQ8w6lE+fijN410x9bzq+9u8ZmU73lejYpuiJdkdcAPTqM4EST4WzGwknv+8I53eY0TWFcwx/n5s8HTEXzlQ0RAPmzoJoOr58GC8WgY7KNMhuMoP+BUQuw5sAlp0Id+rfutEiDGF98fnzwX7PtJa/DQ4/H/XH+AgUi/wVbBgLGBlMfEL4TFg/A7RdcYFP/n2QG8FMNJtW824inDvx/v17AI02Awp9AOTsdyK/9iNj5gVAuMy/9VMFlLj2bn34GmTiMo1v/LSRESQtse/n3uQaJ4pJnDwIL5oCrS/jON8RVjPMAAvAO4rF8e5Rf3vUHx7sHgreFohy76VXmW0CQQx/ch0XAGk0iry5X6MRIoLkD4MIFvdh1nK//9vBXt/Npu797XRlSkzkocPqwE80VQSRpOft3N+KOu/ENMbl6MSZerSjhMSkEy/W/xtNBVJfyA00oE1ttykciHwUHcBFW5hQwc1FMHUmeQqHelmwCBIeDrzT7r6Ax2tAER+fd0v2OW8DCz2KySLHR1c4M/G8ukFWJ9Z3Ud+AMkMfZjwYyPmzsRLdDyUbVmWdtyvPWR6xRInlLRYNmHPWdt56zuxiC0Vgcu1PbsZ02mM8S+8yrB9zxmCjkBRCUWyUMEcJ50B0X77d7ra7dgVTZiR1vE9olV5FqAlZJG7nlRQY08JR8sQ1AXNdRz90lg+Ld8rEIlLwE/PPvQdxWZcVplhLDP3EC1KBcLLcBHnLLDhGKpXMmydh5Rwzf5LHKawHjzfyjyFfkqaAZzgd4ThXfp59XdN6PA9GNtVKLiBu28Z0KoJZj87qMut1Xn0CIV5Eee9lpyuy3MsXWQ+Vi7bU+ozsJkhwaQmcI169sO1vzMYTonF4RC/ab1+JN523XVAUmf+HaItyFVcACLCMvi5oKJuZdjMMpkVDTYlD51sYMKmDbCz5eI7DpU2h30kMpgasBFqGwefj09ImoFKa4zdgdOSMYoS9zjVKLV8U3D4LQpCahyz357QZMKZasNhJkzPc9YkAQdz0scKLqH1xccGLCy8XPAX0diZwjD9F5kO1zPy2Qs66YdTHhC+jfzMF9nSSYkvjTDjITyB4YOF0dMmsSFHgvSZxBBosygiUTMQRWYUU9iSpbImjmIyIPwcYJtdg3lPxLCixU+7Byhh+Pu656SLSPAJjdLp72h/1LPjmApJJZiA2Y4A/CMd4poQAuRZMhUkOyhTmOsxwGforghcEmOaGf+9PxNsPglaEzSI/bZFg4bHQFCcSb5UlmQsnnQmLoTD8MPMNHvQWyZmnXiIaaGRFpyFO+8MjgwATsO6YoCXGzUIf1OHzNm6hPBHxJU7yII5AzOXqLnFLvMjl3jzrbVvTE4R6HE0U0grfLI8TURLNwXHfRlQhoM8viYQLrK1Vo0OBHuou9VtXXPCsxLBdcpeajuqAhqDCHp32T0ZEppaou4P4T8uPbpFwILiJH03BNUQfDmabLChqf/VWUY9376DAF5RWE4HlLkHn3tSNtsWzWE3I3QgtkKfxXZxOYQWCV7p3BMASQcNVJBnhpXqBg96JFa9XMGvpjDbwXYMWJQ6A4TxWQVzffDk4OT0YHO8ejgkMZ8WAaMdQOQUv93usBgS40EB1FNFeuRu7QE/YmcJvNRcHuQYJ/kF9RoLBnIPjMTDVMTjwDz7qqbakR/fD0w46Lb5aDxjuytRXlBiXC5beE0EIFoXdIfCg9DVg1QywaGTul5I/doTrNmzJHNohd3Qm8Hvqi+Zu0gfwVGlPUwMH9gIfGNnJ6kgNWgzTXbswyPKNbP8t5iZKE50V9ZkVay4lvtyxmu/r42zdXfDvkxgY7dfBUR/0JSra/f4vB7vH44/DwfFp/3gfbR+FTd4kD0D5Hu6Ndw8Pe3uIHsHLu+mUtLaADE+76IED1hIpFLW/mwYrOPikOJE+n4FpRCqhCYTJVleYW+LighkY7EHuhaE0r/lD4tNS4qnuULJY+GAM5bipPwm91BfORxVK6oPnYGV4Z2H10QpDUKbbI+BW9r/ugvxaZItpDAZHAgK+41y8brdJGxoTL/OFtew4Kzgl0qq2KHSrePcOw0qOqGrGhr6BsrVJ5Y5JV9IrVBvw8jq+G/MDCmsX5RM+53Ec2qSo8Bd++ftOlz9N4nkSAzDg25OvwL4JcjuuL02rn2bqjQdcd73Ip/FdBK/uvHxyLefYTGBYc8sWwI2h0or80s88DL6LD8oTeSLKM2DOHxNhKlJrLjLvCphEsxBImEcE6VHie+Y4v2dxdPEoUXokXMlZb7Vaj9aSZMF1hfu4YlYjtnr1QuqUJ6LQcw1WpPIQsoYu0mTV3qDAolmzOmTSTGnT3pQiXuFt0JAStY5ZkB+oURzi9+2pUTsMucUI3iZANTb56PRE/n0uw+CWOI3ZIOwQK9Zph9vrx0cQ3F2TN8fuAqkN0q3ot1Q8ROUySX1AyoiDDl0dBdPMgP9QpeJR5MHcB+9CvGxLWHiG4yWBAzF/BjoSnD2y9xk6Ng7S30+F9ctgcDo6He6eVMJB8WigRnb6kWi4zgfRHw4HQ3f6TmRua+u8GYDebGLodwHs2NpyzztugiFshprLiYokgFJ8AKgpVQr8LJTK8pfh4FN/OD7Y32HHulAy5O2DaE79FCLJJAwmnvLmvTtw4j42znNMu7gncAYBWgAwF/gxDJ89M+SMDLbJ4FfetF5uI8G2hbltgkkBYwouZfE1W1wCTZrWq23xyq4MnImm9UI8+a9wDyGI89MdQUi7eEZqlfdCbWeL0Lu6ApMKIKwM0NToPcAS8q0tkhRjEPkIVIhn8A/qL1MkCo9MoI4kzJ0Sc1OsMMAGngwmzAWbT50H/MlBk9pf0QoaQ+X5Q6/RANr9sQhSHxTiBPhHWracdDEFTPC7U9g1nOPkKJfWEtyGPTBQuwfgOTg8W5A8O4GwYKAMnFegRzEB0qBv4P7h95Pd018h1MM/pvi/3d92x2T+TKv4bRLUDZwswSenC3cZsx2sSTlEekHmSBMpkVnVsGM1WVunNDn7jATYnAissHSXWri3l92Mv8aAjp/IVXSEiy/F+XReiktPx/v5eyls+SRxif7XcZa71n8GIBD9E5CJvcOD/vHp+GQwPH0nSIyy9DYF1QqqA1hCvH/6vFHN4KiI1I8yf64yL+w+KVevhAzPEixts4KJLZ6AYB6BFkMxrNiI/8TxJ54pyQEOkCf+WMTpYi6DT9gn8u/Gk3ABZ8BUqaxeZI7ANT5GTUlCDiLVcV5eNEhhY/ZZOxpmTMpjJeEChCbruYssZYK5YXDp8mB3EgaOHIEswOd/J27nrbl3P557qN8pfdB+8ebl61da0lqxix9RsgdjyztR8v4T+VsoUy51qaRNGfyo3RFY1MlKMOfFAhCS5Ogn7Q2OTgaj/vjgaPcfwNao92zFPhM06bjEjsTMkfua5Q5yKARtPFRSXw4kutVkWO34y+6nPkQMEObWsXJmGmAfDw6luJXLjhfsU5QMPefIQK2wSDB36TgJGo95kGXIbo4DcPg5v5QL4u9xMAePg/VYuQEH9uwd0M/UL4imJF4y8mbBVQkdiVySoRJA1OhQvlgdi3IcsFIRZTOHzb0UJmihUwsHSN2HmZJlERM5Ws6w8DX8UA+1eLX1YQhfHi8m1+UYPrq7NMh9oMl8kRcZU5lKAeidgN08xbMo/B84MNTzLX/Xcy11b1KpAiJPyfSgIPnBkXSljBdOTvD4FAKsQyq0ll8kpcmjQsPQbUstX8ACCNb9K8K59pLZdo74wikMTk76++OPg+F4dLK719+oomkB3mycpDF4klnhb+M3tUd1iHboSTClcA7+UjTXTEg7/e7derZWQXBxpmvBKArG3FsvJc1D9taderlnwrHPVMZLJjj4vSLgTUD8D2uYpQQBrTgYduB9j78i/qVCL2NCPXwgFBjWgn5TJ7sO5mS5tCqUPLhqRlSChO74LPX9cZZ4E83mWR8/Hx6Oj/qjEWonTigGs/Fl6EU36uTA1YZJN4UI8zZFUCi8JMecteKR5AY1AcA6C64WGP95BXfUZ0p+4j9TcQUhBFYJW/czMDpYX2EXhJKXcl1vMYVRPKMVxHZJ9TL5oGljCRtohj9AZ8Ex+Ub56gHAkRHlZJGGtD9u64B9EQADsMJVRr6fDvQalMYGnKY4Tdup2KiAfNOs709CsFj3PKlCNJkn36ahpM7DYj4ulgtmswWEOZnadiPifPzaPDp8eCbQHHA0Qd7y3lJSG4zttjf3vsZRGESL+xam85GVFhFIWBCipuu1VwVKUscTd2FmuV7xwn96nKxX/G1rGpoLP+roNxWi6iugUbBLxo9iWdBBBwfUqgdrACtnwuIyYUt8BAHCfJFeUtTrnXAEi2iBYZMCp5QqqitdxyEEPzFACCwOCqIldnNZaF2vK+lbmwaXzgmjoqRHJ7+pkK5GqHLChrlwlKxtq3VyVcUvUNFOgTwoDsxUzU0WtVRdkCJVnDVWFalHgXXpUCOz1amW11pYjTAtWtbknI+KefWVNDgwx/HVT+Os1/hyJtoXW1ZD4DNlF3oN0V52Xq0aQL5JEKh3GKu+vmjZyzcQRqm6/i2W9t8I5w4LY5yBxHjXdK1iC4x4XatY/bFplcviYm5CVe2SwByEFF0UbKbvgsSH36D36HHu3fh62YjfLoCrvOkc9GJwdQUMQvKUs0sKjObMMZ3Qk/lgkhJS6NJZqFWivlXygmOol4gMbzod5/F4BlBffmcefSlLSGt2pTxiL5IsLmupakBRwGqJzxEvR5XSFcXrYIUYBpkEBFeKCgb0rhUDVTgbCC5y+b4+hJMDt7xlrwC/YXUxsqG3DX36B30BCF5UvgKzk2vfSDbmt7XX2qMWTkw9fx5H4MGGsTct1VpK3BxU6sB4uuSIUJyDnsj+7unueP9g2N87HQwP+pxirlfxXOn8s0uXA3EhuPxpsfPTVW2ErGIO/nmMjTBEQ+CsMXiFcEa1xaS7QdBm6H3ndUhlkYFntbQs2mIOwZ5ov35tKB9X1hR0zEb9vWH/lBGShRJhfqHNey2zKFNgbwsfhAqnqFHCEe8Fu2NAaBeUZeSHbupF03jukj2gU1MbEy6UoVFv1us8cz/3UBPjjuyFY0Ki0SiccnjUUySYAWQCLPVo6Sd3a+VSKQtHALzoo5vrRKIQoGAxmwNM+YwzUYmi7XYyBbNU4SVxK6MVssiHJrKm9qgXddSJol4qik4/4P3pAblx5wV56QpqYZsls3ij/hCt1UiWEpCupSyvu8cuCEMM4fSDQ/rGiWcz4EuHdBm94VCt4oGWeW21Q1ELqsrXeilad8xl2KUjVBfITZtUnWEtkJW2uxIOyVcV9l/WKOXyIHdFAkHlCRnTC42+pi6cBDQsqtIsiIqKFTfjulqbo7tW3HGFMtYE4Rwc74/EM/Gqbduy1l1N6lQ6qzC5k/hYvtBT1HbdCyszm6pUvv6hdNVLMN4XwNmF/zCGAyHqk7/GZkYGnKmfJXGEeWa1i1RmBZiEdpEF7Vkn/f5wJPS0Za+hIkisNjkOukiYiJj6mEs4VS6a8lUJ7RKLIuPFRClSsVM/m6TBpf+XkFgZx4PxYX93H6FSyeem03mkfFFjjYR6YFumkmnxjPgYfcyeienr7Yut80urSL2fX5pGOQXbsapo2Qav0sOGHuUiDWXKG9xhtbj7hJylAuzHgyzVPyembE8sly6cRpVBH/v3Ez9B3bk8HIxOnRUoSengMxBai4pGxrt4EWIRHAt/1J6i8v9xpCir5qtjq+1YKayQ0KqsgGx2OxGN87zE+vzT+ehZg1v4tuFTVFY/Fpw90IxNQWrBFSoM9EsTh0kBqj7KSEIWaQv0CDTVElTECdQEBOyDMr5NPWpWpyVGlDxDEuhslW1jcxrHNOByAVmAWrJ7zRTnhnkAcW+OrloYZ/k2pRUgZANbn8ZzbbW0QL9e8/JDULxOSGyaFQ5q5a1GYTzanrWlMyomqf6EC3FIhQdLVvuLvIX7i2/rr4LlcMdKT5TiJSrQYk8gddDO4xRZbgKHnakjAMdW1KjqYYcbEB8YK4855ANtM4ejAx+4hIWIBtHXBOgWaXYbOwP0T0DPpuGFoJR7jaL4zEfCqRZUPT4cZP7gUIVe4le+nfozbxFirpWWaciGJ4ueSG+Ffu7L1YTctsXH2SJYgM4tTpw3RP9fB6dGMReQ/bGJPc7Dk8p+adiMMHgFweyBOIatkH5AygaVluJDT7xt1zqddVGZAsmpgsPaFeUacxQtrECSEXi2h9oUpoPb5sHB/g4+RP6A5Tlkfi5yUNiatFZo+Vj5Ftk3uQ93cShUVOaOMthjMgZaf9DHe+4nZ67tcO5WGQyZ9Xa4mlctaSM7wPbgD3Lkpy2PkBVrIMXAFFujvV/7R7sjzDKW0tYp8nGCzgbwSmIQkoce2j9vkgM4ko4TUq1IPQmVtZRL/vST2Fp9U+W0SnBlob/mYWXsFsWLPFnkArx6YIZ5plcgiZn/NAn/PUcUjoO2Qo9cGnaJtuMosOyqi0bjFYut63C1tKm8sgIKVpm4JaMEe1YcOvalib4RHELxHruqyL9RJHjWMxkM0bSWvNbf/rZloY1ZAYtJq8EfpFMoCaRWqOis8gAJgnJQUXArYOLMsubWKs6U7ln1YCoeKnep6d+/G+HWqMn0LsuUijZlXMIz64VYPVxl1QfqFCBnD5csRURdZZ92P37aHR/tHkNYMxyf7I5G/xwM97GYCOrTm86DaAcbGDaGbI8G5YKdbDSbi25bOJ8gEC1Ktjtv2+22K93jDIypQ263A1P8aIK20fx68ysMRCbUi8QVeLkzAGPP/3wa/wrmaWSjYYaYl2tX1t7hZwhZh09p1m9cg+x1W91W+ynE6QtUVydpnMeTOITYFBTj5+HB6b/HJ8PB6WBvcOicHIKDe9r/1+nqKUh6uAdaAKw/OHWofhFH6eb0RWMfiPrk0QsxQ/eAd0wA9oaisupi1U4XJsY9N05yvbG3rIdZ+L3MyctWU3xJSRXMNAdRQOmm8u1kqj+QtoVNkVPnQV6yBU6e+Tl4NbId2iySNMV0/kVhEsoxPriWSq7826wX30S17tp6mIeYdai1rq4PUhjXy6hYGtqwpKJHfXdMIogWmwV9oV51WQ5g1wplqpGaOpcckDiH4ntDj+pVVgylaQay3hL9KAS/kz1ndadhIKNYfAcaY7qYkBvJLoFM40EAT70l7H5m1+D9+rI9HAZFZORNZhvscVI12/W0oey8bBv3s2x8lcZ3s2y9gXw9ZYGj6QGEiDorEmDZEJgSZLWxvoDU5+UaRZmI1aAkG6fV8UrV3PcyrFdRuaLskkd3403hbVCNEWNrBgu7xFXoT/3kte+fDg4PN9qp2p7JxNeyrTaw4JuXmoeDWJKLEOJlinJaFnz1tVku6CvbPir0mjwwyT5yErevzISDwa60XSYHKt3yAhN27MoLSxMBQaRM8pTU1DRCGICU9t6+Kdpi10u6hQDIsa849v8OAXq8rG2rwm5B1Lql4fzjhjKyboKUU6VM/br1KZI+1DMsS+LcnCFqeTItWUkpyA17S9VPlWBHWlatf6O4KlThxb9uQ8srCPcFQOvQVFFDv1BDTbtjAocriMRkaycyQ0EOXx32b9bu4bTKvlkNIRWOYKkpITNUeECUZzXkABUKqvBMll9hDnWyGIXnKCt7xSIWjSr9K1ICMj+rUjLc42tacnGz4kRVZ8qsVwez6dwMW/AwGe8xvZKbVlakXC1rAz17i6Rbd9ywQ6ZYrtZ9LglDPxVZ+P2jAIS8xGcgVC0LXZ/m2Zediy17p3nmOV/hR3NH2D83W1u2a553zB2xNKlbHn6Z511zW5jcDY+PL8yVi2mNxMtQ1WRTsW0rAkpEnpsbt25gl6hrPjXX5/PE5bm5SM5NbN7dFudm5vsZPp1Zyy72EG+L1QW9R+Tww5L65LMVvkQIeDD+uqC4SAOhdP0I/7OznUmUp+HOxYXrXmH/6tn5uXnhnp8/da8adMtSYwWtfV7F+us9qhAWKn9MIOSKlXew6VwOKnTCsrvjXINZyq8f4CWq2WtQy0UZrTzDP++ywRykpx5C7ETAu0xvVZQrr2ew/IMD1PhyjlWhhqbC6VrT7zEYWy+kHrlL7NrR8jgwpttW93QVV9a1UIXvii5h8LIVr7EzRhe6xLm6aAH+9WYj59q1AJ4p537XQTE5710ve1LWfnMNs3oTo3CBMKBQrsiDj+XIMhf9JzZ5E9Q1w4Bl9movHsOMkQP1D2hBSmurSCiMWRW7HJNUHcpHwX3kKV0kZntAur+elKiUDXTtxR2A1fbOH0qXaKRZ1npNjfVsd7WdXGzu6C7zoGsN0DcRpt+MValTLLcl9mMFG5mhmLOS6Fp5xYUmxqPllleSC3rrfQTTaYpNY4qQ8lmMwdl637wiF1Z4ODO7fYGSjLcdnCLwW5m21pKHN07UAkFkNFDqOu3WFv553eW/b+GvbVDXbUD3p+UEW3bDy0eXeuC1BDHdsoAvcXjrY1kB1IwcisoGTi66AsWIVKFTpIaaiGy2djOkyhy1e2SLTN2oqzRPerXmSThdbnUQjeWyNaIZq1VxR0uqOeXb8Irrt/aRFc/UZTxAvTH0Cx+k2Xn+2m5ozcc86lmv0RIQ315CjPSAKSPUwXN/HqcPOwJieDj7bI6tTyner08o2y1IZ6QlOTAJ2mqUd0hKSeGeFCTgIkElzpvuOLKNdSV7TyV+ldCXIM8EZ88KVqq9J4aSdAVwEn+SI2WRiBL3PRSO1UrAG8wV7FGSSn08oUVax3AOQG11F68ULlvyXxc5b+vEw74ZZLitRSRB3rKl0ANDfE62Mh9wn8LLMwqIGVbZfCOH2MTY+NDo3wcoqM02HIytXePB2lXkoHIH5YhgMbLqklKxoeRAlaPWyMdX93obLivgDni9s3qViw2VNwnR8FRuuWwVL1TuWz1vORBQLhL9hUzVF29mPhx36pcvwLY60wB9TQBfzZJZ4HIZTWE9Vm9faLCA0FIGnbIt5QaUCndUKlzbR01RMbetiGQtT4aD/c974InwLVHH4i8rbTJnoWxJvq48CbkC6CR1GtIa8AdT3uzA7IW1JXr/BTFvlifyWN4OeFRQtbYcRXl0BjRxxT5Fh4Orzg6BsQLNxhtVr6DACPounonOiiylvD5XtgEuokD2nxT3/Pbn4tWLF8z7WT7F//sFpmbY/E/lXy1T05JpXvH+vWj0Bx8bxtlnWPXC2J1h5UQ2X8pBxj+9KM96tevRxdezEf+4MIY+3lakJVA68J6s0b/3J3hnrOfQFYXsMtBvutdv/Bmn3CSJM0b+pNdpz4HBzw4YzwuCxJ/+8tCbL8I8cDBP2cpRoeUGYPG/06OC0TeIsk49A29ZDWabvpREYQLAwN5mAsgJm2gnFV2v1CfGwVUUp/7o4B8nByf9XhQbsHQ09dLpgDMU0ot9JgXmf6FK9fBbU51tUI2skWfIrlx2hNo6+xinPer/3kSDk9TfTAa9k/uHgJY3XLihrEVBVgHX0gwhSnBQhQOxICZCpQ0xHCmwFD5RIEfKFkO7yyDB587bN63Om1a71XG7r/C9LAQ60qtwEhDEDCOspXkJCrg6p/vG7b7EWZhrgk/d16uL1f/OlJgZ/GtC+sMcp1/A/CHx1C5MbJZPxadeeOc9ZD/CkmsXjLQ91y8h5emDozzbsgG8Nmjtf+dQXvv4f8X68aC/SwAA
 runcmd:
-- systemctl enable kafka-node
-- systemctl try-restart docker
-- systemctl start kafka-node
+- kafka-node units

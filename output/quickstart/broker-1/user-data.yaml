@@ -100,6 +100,16 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
@@ -108,6 +118,24 @@ write_files:
     set -euo pipefail
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
+
+    # These commands stay plain text for as long as anything does.
+    make_file_system() {
+      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+    }
+
+    add_to_fstab() {
+      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
+      grep -qxF "$line" /etc/fstab || replace_fstab "$line"
+    }
+
+    set_owner() {
+      chown -R "$OWNER" "$1"
+    }
+
+    check_out_commit() {
+      timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
+    }
 
     # Formats the data volume if it is unused.
     step_disk() {
@@ -125,33 +153,44 @@ write_files:
       sync
     }
 
-    # Unused EBS sectors are zeros, or random if encrypted. Used ones mix data with 8 zero bytes, or have 64 bytes of text.
+    # An unused EBS sector is all zeros, or random if encrypted.
     is_unused() {
-      local used
-      used=$(read_samples "$1" | od -An -v -tx8 -w512 |
-        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$used" ] || fail "$1 is unreadable."
-      [ -z "$used" ]
+      local count
+      count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable."
+      [ "$count" = 0 ]
+    }
+
+    # od prints each sector as one line of 8-byte words. Random sectors have no word of zeros, and no 8 words of ASCII in a row.
+    list_used_sectors() {
+      local all_zeros='^[ 0]*$' zero_word=' 0{16}' ascii_word=' ([0-7].){8}'
+      od -An -v -tx8 -w512 | sed -En "/$all_zeros/d; /$zero_word|($ascii_word){8}/p"
     }
 
     format_disk() {
       start_mkfs "$1"
+      # Random bytes can look like a signature.
       wipefs -a "$1"
-      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+      make_file_system "$1"
       udevadm trigger --settle --name-match="$1"
     }
 
     # Mounts the data volume.
     step_mount() {
-      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
+      check_file_system
       mountpoint -q "$MOUNT" || lock_mount_point
-      if ! grep -qxF "$line" /etc/fstab; then
-        { awk -v mount="$MOUNT" '$2 != mount' /etc/fstab; echo "$line"; } > $new
-        sync
-        mv $new /etc/fstab
-        systemctl daemon-reload
-      fi
+      add_to_fstab
       mountpoint -q "$MOUNT" || mount "$MOUNT"
-      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+      is_volume_mounted || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # replace_fstab LINE: replaces the entry for the mount point in one rename, and keeps the original file.
+    replace_fstab() {
+      [ -e /etc/fstab.orig ] || cp /etc/fstab /etc/fstab.orig
+      awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > /etc/fstab.new
+      echo "$1" >> /etc/fstab.new
+      sync
+      mv /etc/fstab.new /etc/fstab
+      systemctl daemon-reload
     }
 
     # Creates the data directories.
@@ -159,12 +198,13 @@ write_files:
       local name
       for name in $DATA_DIRECTORIES; do
         mkdir -p "$MOUNT/$name"
-        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || set_owner "$MOUNT/$name"
       done
     }
 
-    # Starts the broker.
+    # Starts the broker, unless that could lose records.
     step_start() {
+      has_free_space || fail "$FULL_MESSAGE"
       start_docker
       compose_up $BROKER_SERVICES
     }
@@ -176,20 +216,22 @@ write_files:
         rm -rf $repo.new
         git init -q $repo.new
         cd $repo.new
-        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed."
-        git checkout -q FETCH_HEAD
+        check_out_commit || fail "git fetch failed."
         sync
         mv $repo.new $repo
       fi
       cd "$repo/$DIRECTORY"
       write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
-      [ "$COMPOSE_FILE" -ef docker-compose.yml ] || write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+      # Compose then uses the original here too, with the same project and variables.
+      if [ ! "$COMPOSE_FILE" -ef docker-compose.yml ]; then
+        write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+      fi
     }
 
     main "$@"
 - path: /etc/kafka-node/support.sh
   encoding: gz+b64
-  content: H4sIAAAAAAACA5VaW1fbyLJ+16/oaJTIdiLJ8gQymHFmGHB2OOG2gMzaa2HiJaw2aNAtaonLGJ/ffqqquyXZkD1nv4Ddl+q619fVFmVQlNPkdi46XbYw7rK4SvhU8CIKYmZavsk+wr/DL5/Opoc7p1/GpyZ7emJlUXFDPKYzY2m05kYeL2febTC/DZw0C7k3z4okKMsovTbuA0HHTKO05EVR5SUP6cjrgufM+S4e4JzOC+fDcXx2k7E0S3nXXGfmzRt2gRuzkDk7KXP+8gebzDnymVM++EQA9oyYzfq+zS6B3XmUhtOrx2lVRfL8OJvBUWEkboVBf0dW5yq+jYDgjHkhv/PSKo6BHvv6dX9vZFqLP48Pvh6Op/jVQa6WJnMyBiujGe8ivxfM+g0OHbBL4v4hKo0LGCPq7NWI9Sx7kto9donzxjyIQFTB73ihGWE3wR1n5U0k2FWR3fLCFnS6y/Z4GcxuYIqzWZY/siANWcGvsqwcMqsTC+CcOWGasaOdw/G7s/Hp/s6BPvmJPQTFteiaBinUlMNmSylpkHBSSsGDMI5SoMVh3WJv/Of+7tgTofdwFy7JJmBa4pVFqdLSXcJ7qb/NwgylpTGrI7VChNWBZpdUYFqSqCm1wFosmUYIWgV2yTVc4K9FBdljeBaLQmdWFmCZK+UorERNgtX8/uA9fL0BIfDrzwOcK0AvzJ70mb3NVihKz/9P8rAXpNgmjnE25UYs5B7Qzm/Gkg0+No6zGlLEfctKykCKfxkKGbNhz0Xf2Qqc+WWP2J3d8NntlOw1RdsEV7E0VE0rlyZnzj4bbGy9G/RR6PubKOasID1I8bR5VrzY8xxviVZpxREoDcJoU8cRydyokdndVfe1pO4Eq1LNH/lmEjyyq3VXlipx2SnPg6hgqHnp1lHpSuODzZHMVARJHisLXUGkquiED6Bf5jjXvBR/yzDHVFAvkWvAKmD8Lk4ZYcii+YgUfSVG/uYXiJ8qLUcb/oCJMigrMcJYRirPl4rbKG9Rddjme6Da3gYeXPCyKlJyJFqHnvS+v7XJfvG3BqBawb+zPmvzBmcDmTZdv9vtkol+wINp0VJTMe//gAelQlw6TXDlNM8g75Iak9sQdO7kmEmPvx6dm8YFc1CHkD3A9vUw5E0KTGVfGoRjUwiyVLA5OJZgWUqZqID0Q97lssOMEhdPwJCzG8j9BXsb1TTr2rE0zs53zsdnI6+o0nbFECXPhVEAz+Gob8DklEZamRq/a7H7jTSWJEjqpyWgfRgbn5yRPl22Xpvwj8vTOyOas1eQcMX0PitCYJU2YaFBMsTyAhx7SjkJcnQ0f0Qn0SNqGQTpNsqdkoqitOLboCOkfVFTGjEK46wqQbMtEg3RTuftW5KdwWf5QfsE0ZbmZb6mrfXTcPGcBaUq32iJuDg+Od8/Pto5mJKwznJF3CsIvVvpQ+pASxIBsymeKY81ldvGMZt0h0bwwG0xa2n2VqwXlHyEPsVDBjgArIWuNGp21oCADYEgTjYYAAimACYIk9AMKsG0+qbMoIOPb3zMUZyreTfOrpVSZM1TjDb7ddBGBjEDQS6LCCi5TQOoCmDYFt63xoWGzPPsLrLwT6r1tWWk+FleRlkaxGQfVfhoBmo4sWG2OJTz7VPJ4pbPpBZbe94MtMF8jP5IlE30sM4s1EGCria1/Jm5Kkq6K1VLBypakT/kWVGyz8eHYwhXDPW98R/7O0fTT6fHR+fjoz3MPoTqglkZQfgf7E53Dg5Gu1QayPbPZbB6kl8ER8StViHxCgXKRAkxZmChNWAmlhvkBh2QA16R6BEKxywOCs6cTxqt1jLg6gSSVcv7MCGupxxIf9YYiiAc1W9nPFgly9Z9VN4wUYUZpDRIfWWAaDBM2Ic+ZHOkaMwCwaGi+s4Sso6BYKwL6BhUn8xKcnlQX+vAIoFqPK8zVp3kjO1tA2ACwUiJriWR0EFeHEcA4gNJnSqNND0wR8ImxlUgbhDpmLLgi5iDcX8m6IL5cIrJcOG77tZSwhk4XOZzjTm+A2bqv0bhW3tTML/Vx+yeyK8At9s+8mZdkrIIcmZLk9rsfHx6aEDtAWXWItLx6oi+Ak8odZnlqyrL8rbGZlmSZ6BjHFfOdAYfcwhJeQBWoZQ/lAoLu+w8k3ofkuVatBjOm/JQzGlQxm+y+6n8gvE7wJCF6TLL4i5xjp9w5vfhQE5pdp5kQp9KPIM5ApiaqhrJC6BtWr/Tjl5XlpnGewHxg0Km5DUrKcqsRHANEbLG8hPSflJsXjjOXyJLL58UJ0/EIuE/13WfrAWFtOcx72nZirPN90ZTk/zVgqQSlIwQSFC6xLxUGH117yLYsDg43v0y3kOtaSJyZPQICIE/8BmbExyiWNHZ+nezlfxWEoNvGko1vllrHe3FRTDTaU1CSQkLSPYySjjKsdFXipMrnCCPHKivAvItoBsHNSnQTR0MNF4w64/j4/Oz89Odk7X8Z2C+d8Ypsz3nIxufnh6feq+E5/YmnQhybgfx+WWvy9yeN/G93EbrY5qEyqHuWapmmN7kyvrj9Biuq9P9vcmV9+q7j3cuQnBTKPG8AEifx9Es0Ffi4B4g/Sd7UgLONrwTcOMICwbUG8h4kH7evt1mcXB9jaXw7Yi98g4AK/NiyIgpj8IYCJYdUV2BtB1r8x3b7L6DG5N4x8x3gJV/VQusjfbo0oBsjmhnzjqKfpflBeT2+jiTZVBxkQn4m2vOBMMcTLI4jSwmW9ogKPhtNJM16GVTyQX/YB3pMkuydiujl+XjyLYBrMxuUY9VKqR/w3W9L1EWffZr38QNjvRuuUm6qBMxC6bUHYXJdGrTFGBEnD7ZOf8M+Bv/mex/dv7cmVJFNK36s/RrGzfjB7y3NmyR/E2Gg4wbCUcVTMVIXXr25HeoPSlUWwV6XBKfktpUbmipgW6meVyBjcTIq0Th0bgXR1eeXOzN4shRK4xXWAIaUP6sCKxgfmBjDiHhsnEKpfaa4L2+wpmYtKU89+wucZPgYZoEmAPpetJ//8vGh81Wx0iLz1O6IToQ9PdKfJkglSp0hlWhq/JjA/a1ICg3YjbtUklNADBsiTBw9/jw5PhsPN0/3PkXWIi6SNryMwTOSGKolOSoc83mBLUUKp1camIKXeoSIDFIY2V0OH3iHztfxoB0Y8HXpXLmLcY+7R+Mzdq91ZJplcuAUYL5G4nMnJpEleM93HFyTFZJJAQGp+N8ryJeykFN8b6ISj6NkqQq666BupkBH04ka5Q2EQQuYU9/9fr2e/vqtlbliGI7AKkh19ga/Fx+cZQnw83y1YhqZY5cE+ZSGqLCj/E66OtQrDlrYwDdEZFuSKrKyYlrtkJH3EQJOXOr40cIEjFcOuPThJdBGJRBK46qIh7dlGU+9Dx/c8sdbLx31X8vBn8SJaSwW/BE+guON6uwASXmCdsgZ86L7OGR2T2bOf9mJ1/PEWHb/3aCe+Hw2cDRJzq03ynLGDIdsByKIdvs28wCch6ULI/mu8Z/IP+ZmT+iC0WU/qNXIUGcdXDak/1U1bLBMNa6YJoCUwAUrvOhzD7qBui7JpkeCnMezG4BokjDQ9SWjwBLg7zEbswKQlRhG+a36Jsg5zy6rhCsB7VV9XZlf/kvZNeAVrBb7D7Mhez2rSLPGn10FPGgCmGL3O5GWbcBI1IASvitNKHZdb5/h1gCybnRDD3OmQb6ZAHkBplwIIcy4AjMgOX9SbL+jFejJVG4yjjsaR1Tn1Lz3d76X+xExgweUwYlCrMk/3/qUtnosUqmNc1oPq8AVQvNyIvyyzzY2kdRCN+JP7itcAjUcrRQSodi8C5Igr+zNI7S6sHFdtY0mgMACu7AHTE1jfrLWi6dvcjhIEbAimK93snGARUpz23BZWyMj6xFO8G+9npLj7o9VRKIW9b/8AFiuJrd1NdsvCcRVeobjXdPx+eyc6Rro/mN8v/INZ+1JWRlwDpE3VEH4JUHOpp5kPc8UGDKY68I0jBLPExC4Jwfm/s93YHwtlePoPEcUZ9iWigQnUYFa2VUx+QLuYx6q3dBDFGGwtFXFG7/CK5rR7vj6eH4fGdv53yHxKSFIMKz7IgYHPf+1Bstza5uV9DQ69ej3nJk0VYl08tar5u6xGsUcri0lY8SErW5ry0uW2IkjLzgtVE/8dvpgJGOj/bOQNlb/W63gS2tXnMNofg17OcFwHG6zdPzSVzhEJhzYkAekfWkLh919ZHYKOFJVjzWBt/FxUAFimXAkuCvDGrsIyJjJPy9ygqIAuyF524XEBJddzdWVKCy7DOXLvEOC64D0ZAIBLY4gHVGFT+ZQym6JIHuquPiclLPSkdT3T7Oxqf44kJXOIIy5FKqV6hPWrAGglDNcWT/gj4WvMZVkgAkYnnXoYaZShdYw3/99Ve2fi5bTeEtrKPpgf2piUfW1Gp4OwI4RhJ2rAVy+dNP8gFt2bxk4bByMlUY9O6VLjbA0liWNRKqWaTtgr0OsglhGEQOSYp3uoye39q98RF7+SXwsmnDs74ByXJ6XWT3c9HA7RfabP8IyJGOgLrLkyClm0kOdojBcSBR2M/b61AIfkxPV2VprNsI2Fi3VAupF3y9f0XXNF1tXjxmzOzOlvv0y8UGXEe7r2114pw4RvdxYnz1AJBYQgQ58xl7fdV7feYB6Ks13O3qzx6wgNdBhbxb7ZpW9KjUACE3Qg3UziMjSrbX1Bpw8nY2IV+DbYTUjTr2pPWnNZ3aLUnBKlhCLmZFdMWnVHdWl7TbLLJdoyGJ3l1mUxq2sa3gmW9Mz6a4Ue7cJZes2aUv2N1udnUuvg0ve91h5yJw/oYPnSHr/tZxe13PnPjmkC1M6irDJ3MyMOGSLxvF+PW9ucTeNXFiLiZmlU9g3Kryd2xiCs4Ffr2wFkpJ2Ep6x5aXNIuM4PSCngzEEgeRkNyCny6XZKyV4Hwel9QbIGFkJaCGC8p1cTGcpWURDy8vPe96m8HIZGJeepPJG+/aVn0VWKqeTfNAoE+JkL2TT7sto7TazyqjW4u6GTOUQYuJ29o9+Hp2Pj5lKLv2JlCIVoBaajb1T8kxdG4gEsubxyU9RrQafDUfM16U0Zx6IkKB0h/MYVMC7mQ3zGte5xrjG532TXOwAuJUNIOHOEH9Lc5kZt7aqsuZbvzfMcv+NsHws+uHc1jYNf7KIHMFMd3pr/Aq1gJWsGLQ1z8X0AqQQdj20LpzJrxv2kXlWwU977GJfrrwcnulfDVSUw2jl0t6uCT81dSsRRt26RpPq+HkR166VJg08F/q7Kr2r2UpSImQotaw3D80PajQrPWcWpZXWOK52V+aAJvrB/ogDCHXCTYFTPNrB6A+4CQW3GSiFHfv0emww+tQwsNBgGN1trm4gGRsLRSFoeP33SUb/S/71vH7T/6HwZO/NeheuFSdAOTRzwzU4q56ZFFfPVO/7Ct9UFsZZrL4DkKjzNrHgOJv4A4PKQBNQMhLA0jsDaEjqPxWIyv6FQU+neX2sy7I+i8WcCk9GayjsxovkCUgbbXd4r8GgCvOgl1K1Y/UUYqN/he7tY3XPGuF3qbZfUqARraSQQmW57K9TPEjqyo4P1KDwg5AUr9uStZdz67bHLXgay+pldDPu1annQGow0R3km+Wb5kgivwlFrMXC/eMdiyXkP7p4cpUr7uspgEmzPkMKzNtOJXM7qIKlksGI5/B+3YJiurJkwxU8ugewZlAWT/HNhkKEFOUGr2ToAJl9EChX/OebH30bGZf+LKZvr1t2IogKqLj//yha/f0Ly3ejmyXnUDagcsioG24yEPilsh8yIAuqFAkgDFAAsjJOSo3YBS9ReOVeD12bTwJOAA+7PFDhJbs9OEkwHlrI1nqYK6qCt7VqE4/RUjDNz5p+drbqhwrh2R66Kju3BJBpn5OatuRWt1i9EL7G+E7vtyvvi/KhBzMYsy1K48dvXpA3hOaBT0HUGiVtwcAyyP5emQOwB7EbAagejhhhAAJJNa71OWmIdNy/KfVfn6LF8gdnP5D+iyaA+jVwuEx+BoQaJ2jt0CNCStIl91aS9bi5PR47+su1G/50O5YamrZ2i4ju6sUOJAvcDUN265tqH+fIWdM9WJAubSH6dNxOo1Vnv7OQM08B8pPmjO352jtYw2kR2rCeAIbNY58wPKHxAjcDvRJqy8bsIQWsLfMl8hJPTnSI8L/ASHc1Z2jKQAA
+  content: H4sIAAAAAAACA5U7a1fbxrbf/Ssmqk78CLJsJyGB1GkpOKfcEGAB6TprAfES1hhUZEnVyDxqfH773Y8ZaSyT9N4PDdY89uz3a6aqCPJiPLudqlZbLBp3aTyfybGSeRTEwnH7jvgIf758/nQ6/rJz8nl04oinJ1Hkc9lQj8mksWxYc0NfFhP/NpjeBl6ShtKfpvksKIoouW7cB4qOGUdJIfN8nhUypCPjdAJH8YkN/jN0W+uItPHgXBbzPGlc5zIT3l/qAWZ4iVPH8uVLcQ5jrVwG4fhGPjAx/cGm6LcdMRS9vrgE7M00oZKGwttJhFc89IX3J+wYOMI7hL+vHd6OlAsvFE3RhL3TKAnHV4/j+TyySQkjdasa9C8QchXfRgB2IvxQ3vnJPI4Bvvj6dX9v6LiLP44Ovn4ZjfETOJbIJRyYClgZTSQRfC7cXwDbgbjEL/kQFY1oKlott3U/Ed69+PnnnwE1Ogw49BGIa38QxY1MGtMgAsYpeSdzg5S4Ce4kzEZKXOXprcybijDpij1ZBJMb3CgmafYogiQEXl+labEt3FasgAqgO0nF4c6X0cbp6GR/50DwscCUhyC/Vm0HGNKQk5u0RMjiURLMZI1HSAiyP44SAC5h12Jv9Mf+7shXof9wFy4dTYkWOkAHfaKtIko0P+9mspP0P4gwRXAkceYenagxcUjiJfyfaCuw+lIfYCHtWKeFIBD9KfpAiwWYSMHDRRR6kyIHoV6VKoKMB4H3e4M38HkDJOLn60GlPhc9UKEnMZkX+OkLbyperx6g6sz6IenPkMzYx4oXAzt/aSzF4GOlhqu2zsdVctYi1iSxvaWiCXvOe95W4E0vO2gCkxs5uR2TtMcoy+AqrotZMdpoJKVRlAdlrFHC2xeDt1sbg96gvUIpK5IR7wuCMlwxaiIWmdvf1AbjuLhKS9wyMN/3bKGzfbh8khLzxOBPyj8LHsVV3VaYY11xIrMgygXiyXYTFV2n1BjtVFQwy+IVOSo5KdIc4MHnrf7T0IPkKeAbpCM871oW6u81r8f7YGXLQPKB8Ha7EYYimg5JVldq2N/8DEY8T4rh2/5AqCIo5mqIzsUCtb5D3UYZgtbIeWLzTbv9nd0oIVqHInrT29oU7/tbA3AUSv4leqKC4gtAAcDYcMFDtVlpn8fBcWmpo2nof48CZnWkxlqPZ7hcxxT6naUQaiBKYGQ4+np4VsUEdEoznANFR80oV7TXtca45ctS26dRDFbzqAo5o8NAMQ3A8iTLzvDUFwIM8bnJFV1E74vABQMXQSF4C/htJXCNDFH50C2zvi1Rs26Z9DHRy+TfhqCeXlYe2TgXHuoTGB5EOJtcCivaFPisSZqAB0sUoaJEmlBUyOFMssqu+JJSEJEzwGFyA+E9F6+iijqTHiwbJ18Ph34+T6yMoHF6tnM2Oh26MOcDkZlqIDVjwD+KxyhTIoBSC+bCpABnCns9VjiF+YpggIDTrCEf5ERsfRQEEQ5LZN4lw0Kx0BYvEVsmksyEl0+Fy1g0ZKxkgxdtITuLPMhEE4Os6DfF2ejkS4MQEwB3TNiS4qpYgjt83cMjTCYivqVZEaUJmLmG7pO2pPNCn827tnqWnyDS02RiiDb0qiLNRMU0D9d9n1BDgL2/YhICWINV40NJHvou89t2XPBtzLBXaZfZju6AlqDDPj0bHZ8Sm7qing7iP12Z3CHjwHAzmYSQGmIOB7sdNhRzvhk13OPT+2jwJafNRlC5K/C5t/Wg7fIudhP6NCIL7Gl8n+YhQCB8dXpHCCwQNYSi2QiDZgAXfRBLhlcqa5WMNnGsSUBJA2A5rzUY1w9fHB2f7R8d7hyMCQ1vyYhYYliRQlDIIbsBASk0cB1NdFidxinQC06mcK6W4qDWIMM/mmlkGOzZPxyDUh1CAv8o0U/1ND8GH1/2MWmRBh4o3LVjQ9QUVwCr7IkwhIjC6RBkUDYMgKqAiqbyv1X6sS18v9nWymEJuW8rgRyaGSvdpAnIVOlMx0IHzoIcGNXJ7WsPWi6zU7s4UsWzav895SZOE58N91kVayklDm67rZ/r69p2uiAfshQU7fejLyPwl+ho90a/7e8cjj+dHB2ejQ73MPZR2RRMigic78HueOfgYLiL5BG+fJrNSbcDbHg5wAwcqNZEoan96jTYwcGU0USaPofQiFzCEAib3YFwOuLykhUY4kERxLEOr8VjJgmUeGknlGwWEoKhXhfKSRzkUnifTClpL55BlOGThTvCKAxFmR2PQFs5/7qPihuh5mEKAUcjArnjTLzr9cgbNiaBksJd9L0lSIm8aluUvlV8+IBlJVdUtWBDc+Bs2+Ryx+QraQjdBgzepPdj/kBjHaB9wnSRpnGbHBX+wplftwc8NUlnWQrIQG5PuQLnJqjtCF+HVpkrMxKA1t3MizC9T2DoPigmN3pPmxkMMDttAdoYG6/Ig1IFWHyXEyYTeSEqGbDmj4kxK1brzFVwDUpiRQhkzBOi9KTpPfe8P1WaXD5pkp6IVkrWu93uk7sgW/B94T8tWdVIrTbfaJ/yQpR+rsmOVAtBNW2Tpqj2Hg0Ww5rbp5Dm6Jj2vjLxFd0GD6lJ6zsl+4EbpRB/HE8bNWHoI05hNAOuccjHpCeRD4Uug7viLOWAsE2qWOcdHm+LjzC4v6FsjtMFchvkWzFvWckQTcqk/QE5Iy46bHcUhaoB/6FLRVEU0UxCdiHe9jQuvMMLssiDml+Bj4Rkj+K9wsTGQ/7LXLi/HR2dnZ6d7ByvlIPiqYEe2Rsloul7H8Xo5OToxA8/COV3OxetCPxmC0u/S1DHbse/6PsZlrAKPZeXlE0A4/gAUUe7FPhZOpXFbydHn0cn4/29bU6sSydD2T6YZihzqCSzOJoEJpsP7iGJ+9S8KLDt4h+DDCKMABAucDKOX71q6B0KjlHwq2i5bzeQYRvC2XAgpEAwhZSynFXzK+BJy93cEJvtlYVT0XLfiBf/Ff4BFHEy3xZEtI8yMlB+Fua4toiD62sIqYDCsgGeGrMHAKFH2yLLsQbRn8CFdAr/oP9yRGboUAJ9JFHuVZQ7YokFNuhkNGEteF7qvOAfBE1uf0kQLIUqisdhswm8+2se5RIc4gT0R0e2gnwxFUzwu1/GNdzjFWiX7gLShl0IUDv7kDl4vFuQPXuRcGGhLpyX4EexAdKkOUj/cP545+x3KPXwjyP+Z+ePnTGFP8ctfzuEdRM3a/Qp6cJTxhwHa1YOlV6kPB0iNTHLGnXsJmtwqpCzx0RAzEkgCut0qeuUpd9f8zSfz9al8dpIYyaLIAyKwOOV/yCWUKpJHl1BgCwFD/pQM0uB6t9suIefxBCKU1ZLBxQtSe9Bod0WTGBVDXmpWfMpjeP0HleBAHGZZy37KPpvexA5F1o5HXSEOewA3HQCoOmHjCcQTAhqI7BJWzf6Rk1gGIXMK6myNAlxDzKFvTG2li2+s9ZRkyqL52ARaujPVe7TuB9HVz4v9idx5OkVKF8W7r24m3VnwcN4FqDzpt5A7837t+82rY600QWZUCcHC8d7USn2C/1bmDitHaVW7qqyMacjsuhwjdXNSgBQbxSYBO0efTk+Oh2N97/s/Bt0Fp1au2EWYbxGENuaMk+f61Qn6KVQkfFSXdfrhcS3moGaE3/b+TyCcgBq2DpV3tRC7NP+gbalCux4zgmDoav/dsZpv4Ewz7Ax6XkZquAsUgrdlwdaHcmCBzVA/D2OZpBOsJOqDuCqnUM//cxlyTRjztrCnrdK063RxGUKLRxJI6F8c/suNTAAUllCs4bNghw2WHVRFxdox4ZtkEVZ8HhWQ7BMJGRs11EMbX0Z4lek88lNtYZFd59HhQSezOZF2Q7VfRLA3os4hzM6CzZP9Up/tZnyq91IqaeKJtkj9lRKD96PPzzNV2pn4eYMxWcI4Ppqhdd6RnOa0iX0+oOeduElLkBgPXkimmuDrLYzpBekcHR8PNobfzo6GZ8e7+yOnvW/BIAPG2d5CmmiKpNpnDNnrC6xhJ5FIdVq8JdKtVZGdfmfwV3Qtq4HfNzpu7CKKi3/LsjJ85D79tF1OyD2qWln6e4FjxsG3kak/wDDqSwIeMWVrgfjQ55F+quKpyr47NqASGBcS/6FnrqJZhSWrCsmLbjVdqdGCXPtaS7lWGXBxApo7qevBwfjL6PTU/ROLCsqocAgxiZYWVyc5/Hwpiiybd/vb251B2/fdPVfPwbTVQWo/C2mAfgvOMbJHK8+1HQm3pKRA3cfHkWz0xTef8Tx1zPh/S6a//GCe+XJyaAKj7TfK4oYoiKQHaptsdlrChfA+ZDA+jTfbvwA/O/C+R5cqBDoL3o9BIizJEKfbjOerHar4YUwEEyVYgU2biX1uxzToOoAFt+WDo+FUtbHIsgKbN8bi8pu0W8CidPoeo6lcFDaUn2ntj7+E4prqKbwwrT7MIVwjFdNnI1RH1fDDeYhrOId3ShtVzpa9WGs2KVxAz/6F3h4IFc2qqHHqTDFNbEdz8djPYjGAnAA3l8rSoNtpNewbDxDU4jbrJPKg0rMn9v1402IFnvqF6sYTWbZ93moufM4n41LcNF0OoeKT5ljnyWcTcfaR8J/xBQPUPNAjcE7FcOF5jakJhvBLPg7TeIomT908WZjHE2hvgF/FMUYF4a9ZUmSjoikXQrDZKHqGRO3+tgpda1adj4L1K3ovXvXMMFId/bAF9JG6luNdk9GZ9y50u1K4XyjfGPYdcpmId4wc/lm8h66rvSg4mG/CeHFBxYlMvbzIAnTmY+OCdTuY9VyIx9HdZIZWe+2ltYGJ3K4xLKg2SyjJ3zahQrW4cyAhZ3W/MvvLH1qKOMKdEdBeQdjM4litaasz1XeC/ONO7EdiWrjKYOz1pOKuSurDbHdRN47jdmd/Wm3VrVEn/GzdH94F8RzKUBBpMI6jKIXjqPE9g8hezncHYHvPtvZ2znbIdnRDqBzzYVjUoN7f+oMl0AgwXw11IP/+tewsxy6tNlxmxdJk4VUcd5xaUepg1EoEyhOH7nCsmkwKyBxjqY8z/0Su2lh4m2rBYp3dLh3Kj4OxVav9jTBulv9XhnRxZbB8Wh0cvpqF2MmbAcJB5Dh/ZkC8o9YT1vFCF7jZt0lOkgOsWVE1edw25UbMm9NNNZWx82pmtkptiGw6AxcKNgAGO5M2VUzadk/5pZWWuzqFsjp6AQfI5wiRnQU6q/OeDhekFthtNqr9kzrDZct86qBdkxNUWIBoko4jWOS4Ezqkep13OEaIxpBgqWoGcebALqKNiwA5WI0RMtdMKyffuqQci2By9pceEL7BM0gA2Hl7hHquZg1gDCoFpV1ZIkTJ0xV2aHfKJQXw6uCsRhvblbs+Zq4V7lc4ybzuyxaSt5UyRbvrDcPtJqt5cHmEpS6jh6c7FHy1rBTtqG5lQWoU6C5K0ZJHOTXdAFbvkc40jk7jgHnwvkEjHBDhDKWUG5pfwimhQ2IDXreoG7SvJD6ahcWJdh4AFzJFrA/aUqy1WyzYrPoNSA0jq/z9H6q1i9/1/NRXE0fsyChblAGxWAMrAev21wHoPW6glHmNawOmm2cAeBzqJkMFCZYFF+rG270PO9Lx0MlBHBao4U3vNoz8F1wbf7z/sHBs/ZaOzObSOvyvw3h8v1by9khlVj3ejE+hKi2qehvae3yxQBc5JcygGmB6UiiN/G9CpSR2FvSNuxwG3xQPT7C2zb92Ggiet6WvuupuGnpfRzNomK49b680lqv2Eo3ptduIko/ZMCQwbbbpm4rmVq3OM5anqkSbVM0NbdxeetWaBDk+z5d8XLvRdSKICvFocTlmbN1JkiFnqc9jNWeKZ/5rOji/9+XVM8HHkqE1rFZJQ27xhZp1vsQEK4gFpPP4a4SY7iG+3dLc5BWdedlEaQDOzJ+ng3RQstIQNlZQy/At11WItDW9QLsoUZVo4yg/AhnXAJxaVUVZ8gJ6KzOtEn5fs5xNXBnJZis7tTNkT42QPgiq9Rh6nqOaUgfugKRMjz2BnbOh6xbD2DYACvB1W6ONWPop2ELj0OWrSZBJhkJvgn3RngZ3jr/tn3ZaW+3zgPvb/jR2hbtX1rdTtt3LvrOtlg4dNMNv5yLgbMhHL7Jxs83ztLHC5ksUOhqVCg22oaBmpDXzrNHN/GGx3deOuv7eePiwplnFw5evG2IC0dJqfDr3F0M8P5vQywvaRyJw4kF3XGrJQ4iBrwYf13SNZ2FAieYJf3n59uTpMjj7ctL37/Gu6fziwvn0r+4eOlfN+mFpKUK1tW3TiOfuV+CDNHdPfgKhceJQMyNKm/jhbFeVPqExWDbu4GwVNw8wiC62Rtwy+UrqkqG/9xEw3ZlYD5iLJ3xHdKWSXj10wq2/zvhNr9dgGTpVahx4fQk6c8Ugm0QUwv8Cpty1r0jrBn0zBtbo5V1L7Sid+UNn/K/GV3jVxH0GEtcmEcSftZ8Psj57Vouz5zzf5igkPWsPZ7jMuz5p3qrryjKFAgTK5OKPEp8BFf1Of4hJj+H9Xp3rNZqZ5xvUmAhMZP4l7DFlLXFmF2xjxei9bY7lLd0B5zTI2COB+T76/WJ8dDknm3vxQ3+1Wcl/6fKyWLNYuX6qlFeGZb3T7Ubp+fvYqv2wNrV5W2S3idg2pVHcf2u2EsNZhSE0pzuTTGxCsqnSExF168eE5fctjQ5CMMcO8KGjfpbjCHV+rl1TQmsCHCnunuDdozvFDzai4NLp2312/GtiAEQJY0m2ly/1+3gn3cD/rsFf9t4fw21Nr181hva+h5bf/p0e231Teh9BMyk8R24miIFJ6OXoqsBuSXX4BaRKyRDU8eDtKw3HauqUXsBNlfmLdzKzUhQuxkB6fL/fCGai0X3lHYsl+XrKu3kTGbDENff26MinptndEB680SWGUir//pdu4n0rzzRezVsdsUxOKPgKn7Ewhk98EzO0vxxW8wVyl7NArptBCQy1IpAkMfIK3bgA6Nus3r9UdmJ2zd+YJ6hC+dDtz19R7XUF0uaPot3WguVyFLQ58dSlWrjpFCar4BOJicFchaZqGnfReNYLgWM/A66tUulupk8JiDdQ5ADcNu8oquMq631b4Ca1zkOgCEhKlxnnmiUO21t8qAQX7MOt8dhEB2CwdXRT6V4SZsUGz+ao4cIDbXVA8G0rQc4SSrSxEPXDq4R0WJizfOi8kCtgeZpk8U+fnQ3fOY+G0/Ah5mrj7A4TAWTGMPOyvuUTjnAXY5qQceDcnKe2QM5kA/gy5GpBHEDG8oBiKxeGGGmCeibXbodVIGxHNbT6rsJCxcwWkl/IWTl1QF03+5BKT1BANY5ZoupuNuGSe7i+ORo7+su5CH8vtNzeWZpbY7nEANhD7NvoCWhIYBPMtLQsYAnHP0mAy8n3Y4Y/hfMvFVJ5OnvFFgsM4D7ZLDqdjzDeUwFLHPFtrrHpVV/m9BYgmfjg1Yfj8AKmhevRH9JcVI/fKOu9f8CE/C8jkM2AAA=
 runcmd:
 - systemctl enable kafka-node
 - systemctl try-restart docker

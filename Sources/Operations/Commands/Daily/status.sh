@@ -11,12 +11,13 @@ run_status() {
   # The first node also checks the cluster as a whole.
   for instance in $running; do
     time_limit=$(at_most 240) call_node "$instance" report_status "$(instances broker "id=$instance")" "${running##"$instance"*}" \
-      > "$scratch/$instance.status" 2> "$scratch/$instance.error" || echo 'no answer' > "$scratch/$instance.status" &
+      $(cut -d ' ' -f 1 <<< "$NODE_FIXES") > "$scratch/$instance.status" 2> "$scratch/$instance.error" || echo 'no answer' > "$scratch/$instance.status" &
   done
   wait
   for broker in $BROKERS; do print_broker "$broker" || problems=yes; done
   advise_on_full_volumes
   advise_on_blocked_clients
+  warn_of_missing_fixes
   print_unclaimed_instances
   report_launch_errors
   suspended=$(suspended_groups)
@@ -40,7 +41,7 @@ print_broker() {
   read -r instance state <<< "$(instances id,state "broker=$1" | first)"
   report=${state:-no instance}
   if [ -z "$state" ] && [ "$(instances id broker=None "zone=$(data_zone "$1")")" ]; then report=booting; fi
-  if [ "$state" = running ]; then report=$(grep -v '^cluster: ' "$scratch/$instance.status"); fi
+  if [ "$state" = running ]; then report=$(grep -vE '^(cluster|lacks): ' "$scratch/$instance.status"); fi
   echo "$1 $(node "$1" host) $instance $(first <<< "$report")"
   advice=$(stuck_volume_advice "$1")
   if [ -z "$advice" ]; then advice=$(advise "$1" "$instance" "$report"); fi
@@ -50,6 +51,19 @@ print_broker() {
   grep . <<< "$report" | while read -r line; do log_once "  $line" 2>&1; done
   if [ "$advice" ]; then awk '{print "  " $0}' <<< "$advice"; fi
   [ -z "$report$advice" ]
+}
+
+# NODE_FIXES has a row for each fix that protects data: a word in the code of a node that has it, then the risk without it.
+warn_of_missing_fixes() {
+  local marker risk broker instance brokers
+  while read -r marker risk; do
+    brokers=$(instances broker,id state=running | while read -r broker instance; do
+      if grep -qsxF "lacks: $marker" "$scratch/$instance.status"; then echo "$broker"; fi
+    done | xargs)
+    if [ "$brokers" ]; then
+      log "Warning: broker ${brokers// /, } lacks a fix, without which $risk. Run $self launch, then replace one broker at a time."
+    fi
+  done <<< "$NODE_FIXES"
 }
 
 # advise BROKER INSTANCE REPORT: prints what to do. It suggests `replace` only for a broker that is known to be down.

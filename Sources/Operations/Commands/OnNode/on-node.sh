@@ -39,9 +39,11 @@ elect_leaders() {
     broker_defaults --alter --delete-config $setting > /dev/null || { echo "$setting may still be enabled" && return 1; }
   else
     if have_leaders "$1"; then return; fi
-    # Ignore errors: the tool fails if any partition has no surviving replica.
-    tool timeout 100 kafka-leader-election --bootstrap-server ${BOOTSTRAP/--command-config/--admin.config} --election-type unclean \
-      --all-topic-partitions &> /dev/null || true
+    local server settings
+    read -r server _ settings <<< "$BOOTSTRAP"
+    # The tool rejects the request.timeout.ms of older nodes. Ignore errors: it fails if any partition has no surviving replica.
+    tool sed /^request.timeout.ms=/d "${settings:-/dev/null}" < /dev/null | tool timeout 100 kafka-leader-election \
+      --bootstrap-server "$server" --admin.config /dev/stdin --election-type unclean --all-topic-partitions &> /dev/null || true
   fi
   sleep 5
   have_leaders "$1" || { echo "some partitions have no leader" && return 1; }
@@ -61,7 +63,8 @@ have_leaders() {
 is_registered() { [[ " $(list_brokers) " = *" $1 "* ]]; }
 volume_usage() { if mountpoint -q "$MOUNT"; then df --output=pcent "$MOUNT" | tail -n 1 | xargs; else echo missing; fi; }
 
-# report_status BROKER [SKIP_CLUSTER]: prints a summary line, the node's problems, then cluster problems prefixed with "cluster: ".
+# report_status BROKER [SKIP_CLUSTER [MARKER...]]: prints a summary line, the node's problems, then cluster problems prefixed with
+# "cluster: ". Each MARKER that the code of a running broker's node does not contain is prefixed with "lacks: ".
 report_status() {
   local registered='' certificates='' problems=''
   # Skip `kafka-node status` on nodes from early versions of this program, where it lists no problems.
@@ -74,6 +77,7 @@ report_status() {
   are_certificates_fresh || certificates='certificates not renewed, '
   if [[ " $registered " = *" $1 "* ]]; then
     echo "up, sees $registered, ${certificates}volume $(volume_usage)"
+    list_missing_markers "${@:3}"
   else
     echo "not up, volume $(volume_usage), $(describe_boot)"
   fi
@@ -86,6 +90,16 @@ report_status() {
     check_voters $VOTERS | sed 's/^/cluster: /'
   fi
 }
+
+list_missing_markers() {
+  local marker
+  for marker in "$@"; do
+    grep -qsF -e "$marker" /usr/sbin/kafka-node /etc/kafka-node/{support,bundle}.sh || echo "lacks: $marker"
+  done
+}
+
+# start_without LOST_BROKER...: starts this broker if the node holds it back because its volume is blank.
+start_without() { if grep -qs 'would erase' /run/kafka-node/steps/start; then kafka-node elect-leaders "$@"; fi; }
 
 # Prints how far the boot is: the step that runs for the first time, or else the last message.
 describe_boot() {

@@ -54,11 +54,11 @@ plan_topics() {
 }
 
 change_topics() {
-  local topic action value rest
+  local topic action value rest existing
   while read -r topic action value rest; do
     topic=${topic%:}
     case $action in
-      create) create_topic "$topic" $value $rest ;;
+      create) existing=${existing-$(topics --list)} && create_topic "$existing" "$topic" $value $rest ;;
       # With --alter, --topic is a regular expression.
       partitions) topics --alter --topic "${topic//./\\.}" --partitions "$value" ;;
       set) topic_configs --alter --entity-name "$topic" --add-config "${value/=/=[}]" ;;

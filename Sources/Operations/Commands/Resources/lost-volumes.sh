@@ -2,6 +2,8 @@
 # Brokers whose start is delayed because their volume is blank. If one started before the others, Kafka could elect it leader, and the other
 # replicas would truncate their logs.
 held=''
+# The brokers that get a blank volume in this run.
+blank_brokers=''
 # The rows "BROKER VOLUME" of the volumes to snapshot before an empty cluster starts on them.
 remaining_volumes=''
 
@@ -14,6 +16,7 @@ plan_lost_volumes() {
   local lost
   lost=$(lost_brokers)
   if [ -z "$lost" ]; then return; fi
+  blank_brokers=$lost
   if (($(nodes broker "broker=$lost" "broker=$VOTERS" | wc -l) * 2 < $(wc -w <<< "$VOTERS"))); then
     plan_blank_volumes "$lost"
     held=$lost
@@ -62,4 +65,12 @@ elect_without_held() {
   instance=$(instances id state=running "broker!=$held None" | first)
   [ "$instance" ] || unmet "no other broker is running" || return
   problem=$(time_limit=$(at_most 300) call_node "$instance" elect_leaders "$held" 2>&1) || unmet "$problem"
+}
+
+# A node holds back a blank broker while a partition with other replicas has no leader, and can't know that those are lost too.
+start_blank_brokers() {
+  local instance
+  for instance in $(instances id state=running "broker=$blank_brokers"); do
+    time_limit=$(at_most 300) call_node "$instance" start_without $blank_brokers &> /dev/null || true
+  done
 }

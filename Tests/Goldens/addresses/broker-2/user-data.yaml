@@ -30,6 +30,7 @@ write_files:
     NAME='k2.example'
     GROUP='addresses-broker-2'
     HOSTS='10.0.1.10 k1.example # kafka-node'
+    PEERS='k1.example:29092'
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -61,6 +62,16 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |

@@ -35,6 +35,8 @@ write_files:
     VOLUME_UUID='910be9d0-eb31-66db-6178-29f16b8e18d3'
     SECRETS='KAFKA_UI_PASSWORD'
     NAME='kafka-11.example'
+    PEERS='kafka-12.example:29092'
+    CONTROLLER_LISTENERS='CONTROLLER://:9093'
 - path: /etc/kafka-node/broker-11.yml
   content: |
     (broker-11/docker-compose.yml)
@@ -44,6 +46,7 @@ write_files:
     STEPS='packages claim disk mount directories start verify schemas services checkout'
     VOLUME_UUID='2d646b2e-d9bb-3170-89ae-2bb97b4e12ce'
     NAME='kafka-12.example'
+    PEERS='kafka-11.example:29092'
 - path: /etc/kafka-node/broker-12.yml
   content: |
     (broker-12/docker-compose.yml)
@@ -78,6 +81,16 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |

@@ -44,6 +44,7 @@ write_files:
     SCHEMAS='_schemas --replication-factor 3'
     NAME='kafka-1.example'
     HOST='kafka-1.example'
+    PEERS='kafka-2.example:29092,kafka-3.example:29092'
 - path: /etc/kafka-node/broker-1.yml
   content: |
     (broker-1/docker-compose.yml)
@@ -57,6 +58,7 @@ write_files:
     SCHEMAS='_schemas --replication-factor 3'
     NAME='kafka-2.example'
     HOST='kafka-2.example'
+    PEERS='kafka-1.example:29092,kafka-3.example:29092'
 - path: /etc/kafka-node/broker-2.yml
   content: |
     (broker-2/docker-compose.yml)
@@ -69,6 +71,7 @@ write_files:
     SECRETS=''
     NAME='kafka-3.example'
     HOST='kafka-3.example'
+    PEERS='kafka-1.example:29092,kafka-2.example:29092'
 - path: /etc/kafka-node/broker-3.yml
   content: |
     (broker-3/docker-compose.yml)
@@ -103,6 +106,16 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
@@ -111,6 +124,24 @@ write_files:
     set -euo pipefail
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
+
+    # These commands stay plain text for as long as anything does.
+    make_file_system() {
+      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+    }
+
+    add_to_fstab() {
+      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
+      grep -qxF "$line" /etc/fstab || replace_fstab "$line"
+    }
+
+    set_owner() {
+      chown -R "$OWNER" "$1"
+    }
+
+    check_out_commit() {
+      timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
+    }
 
     # Formats the data volume if it is unused.
     step_disk() {
@@ -128,33 +159,44 @@ write_files:
       sync
     }
 
-    # Unused EBS sectors are zeros, or random if encrypted. Used ones mix data with 8 zero bytes, or have 64 bytes of text.
+    # An unused EBS sector is all zeros, or random if encrypted.
     is_unused() {
-      local used
-      used=$(read_samples "$1" | od -An -v -tx8 -w512 |
-        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$used" ] || fail "$1 is unreadable."
-      [ -z "$used" ]
+      local count
+      count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable."
+      [ "$count" = 0 ]
+    }
+
+    # od prints each sector as one line of 8-byte words. Random sectors have no word of zeros, and no 8 words of ASCII in a row.
+    list_used_sectors() {
+      local all_zeros='^[ 0]*$' zero_word=' 0{16}' ascii_word=' ([0-7].){8}'
+      od -An -v -tx8 -w512 | sed -En "/$all_zeros/d; /$zero_word|($ascii_word){8}/p"
     }
 
     format_disk() {
       start_mkfs "$1"
+      # Random bytes can look like a signature.
       wipefs -a "$1"
-      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+      make_file_system "$1"
       udevadm trigger --settle --name-match="$1"
     }
 
     # Mounts the data volume.
     step_mount() {
-      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
+      check_file_system
       mountpoint -q "$MOUNT" || lock_mount_point
-      if ! grep -qxF "$line" /etc/fstab; then
-        { awk -v mount="$MOUNT" '$2 != mount' /etc/fstab; echo "$line"; } > $new
-        sync
-        mv $new /etc/fstab
-        systemctl daemon-reload
-      fi
+      add_to_fstab
       mountpoint -q "$MOUNT" || mount "$MOUNT"
-      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+      is_volume_mounted || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # replace_fstab LINE: replaces the entry for the mount point in one rename, and keeps the original file.
+    replace_fstab() {
+      [ -e /etc/fstab.orig ] || cp /etc/fstab /etc/fstab.orig
+      awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > /etc/fstab.new
+      echo "$1" >> /etc/fstab.new
+      sync
+      mv /etc/fstab.new /etc/fstab
+      systemctl daemon-reload
     }
 
     # Creates the data directories.
@@ -162,7 +204,7 @@ write_files:
       local name
       for name in $DATA_DIRECTORIES; do
         mkdir -p "$MOUNT/$name"
-        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || set_owner "$MOUNT/$name"
       done
     }
 
@@ -173,19 +215,23 @@ write_files:
         rm -rf $repo.new
         git init -q $repo.new
         cd $repo.new
-        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed."
-        git checkout -q FETCH_HEAD
+        check_out_commit || fail "git fetch failed."
         sync
         mv $repo.new $repo
       fi
       cd "$repo/$DIRECTORY"
       write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
-      [ "$COMPOSE_FILE" -ef docker-compose.yml ] || write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+      # Compose then uses the original here too, with the same project and variables.
+      if [ ! "$COMPOSE_FILE" -ef docker-compose.yml ]; then
+        write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+      fi
     }
 
-    # Starts the broker.
+    # Starts the broker, unless that could lose records.
     step_start() {
+      has_free_space || fail "$FULL_MESSAGE"
       start_docker
+      wait_if_blank
       compose_up $BROKER_SERVICES
     }
 

@@ -31,6 +31,8 @@ write_files:
     DIRECTORY='cp-all-in-one-community'
     NAME='kafka-1.example'
     GROUP='fixed-kraft-broker-1'
+    PEERS='kafka-2.example:29092,kafka-3.example:29092'
+    CONTROLLER_LISTENERS='CONTROLLER://:9093'
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -62,6 +64,16 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |

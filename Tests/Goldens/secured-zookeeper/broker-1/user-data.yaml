@@ -61,50 +61,6 @@ write_files:
     --allow-principal User:orders --operation Read --group orders- --resource-pattern-type prefixed
     --allow-principal User:orders --operation IdempotentWrite --cluster
     --allow-principal User:report --operation Read --topic orders
-- path: /etc/systemd/system/kafka-node.service
-  content: |
-    [Unit]
-    After=docker.service
-    Wants=kafka-node-boot.service
-    [Service]
-    RemainAfterExit=yes
-    ExecStop=-/usr/sbin/kafka-node stop_containers
-    TimeoutStopSec=10min
-    [Install]
-    WantedBy=multi-user.target
-- path: /etc/systemd/system/kafka-node-boot.service
-  content: |
-    [Unit]
-    After=kafka-node.service
-    PartOf=kafka-node.service
-    [Service]
-    ExecStart=/usr/sbin/kafka-node service
-    RemainAfterExit=yes
-    Restart=on-failure
-    IgnoreSIGPIPE=no
-    StandardOutput=journal+console
-- path: /etc/systemd/system/docker.service.d/kafka-node.conf
-  content: |
-    [Unit]
-    RequiresMountsFor=/data
-    [Service]
-    ExecStartPre=/usr/sbin/kafka-node check_volume
-    ExecStartPre=-/usr/sbin/kafka-node guard
-- path: /etc/docker/daemon.json
-  content: |
-    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
-- path: /etc/systemd/system/kafka-node-renewal.service
-  content: |
-    [Service]
-    Type=oneshot
-    ExecStart=/usr/sbin/kafka-node renewal
-- path: /etc/systemd/system/kafka-node-renewal.timer
-  content: |
-    [Timer]
-    OnCalendar=daily
-    RandomizedDelaySec=12h
-    [Install]
-    WantedBy=timers.target
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
@@ -112,7 +68,4 @@ write_files:
 - path: /etc/kafka-node/support.sh
   (support.sh)
 runcmd:
-- systemctl enable kafka-node
-- systemctl try-restart docker
-- systemctl start kafka-node
-- systemctl enable --now kafka-node-renewal.timer
+- kafka-node units

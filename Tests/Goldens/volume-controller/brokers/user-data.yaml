@@ -36,6 +36,7 @@ write_files:
     VOLUME_UUID='778bb459-f49d-7504-d5f1-ff8a5190dc5e'
     SECRETS='KAFKA_UI_PASSWORD'
     NAME='kafka-1.example'
+    PEERS='kafka-2.example:29092,kafka-3.example:29092'
 - path: /etc/kafka-node/broker-1.yml
   content: |
     (broker-1/docker-compose.yml)
@@ -45,6 +46,7 @@ write_files:
     STEPS='packages claim disk mount directories start verify signal schemas services lifecycle-hook checkout'
     VOLUME_UUID='490ec3d4-ab2d-806a-8c18-ec1562ce4794'
     NAME='kafka-2.example'
+    PEERS='kafka-1.example:29092,kafka-3.example:29092'
 - path: /etc/kafka-node/broker-2.yml
   content: |
     (broker-2/docker-compose.yml)
@@ -54,6 +56,7 @@ write_files:
     STEPS='packages claim disk mount directories start verify signal schemas services lifecycle-hook checkout'
     VOLUME_UUID='3e073b24-8b3d-f9d3-de6d-c6cfc6446ef7'
     NAME='kafka-3.example'
+    PEERS='kafka-1.example:29092,kafka-2.example:29092'
 - path: /etc/kafka-node/broker-3.yml
   content: |
     (broker-3/docker-compose.yml)
@@ -88,6 +91,16 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |

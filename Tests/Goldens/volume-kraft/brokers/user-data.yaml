@@ -23,6 +23,7 @@ write_files:
     COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
     DIRECTORY='cp-all-in-one-community'
     GROUP='volume-kraft-brokers'
+    CONTROLLER_LISTENERS='CONTROLLER://:9093'
     BROKER_ID=''
     STEPS='packages claim disk mount directories secrets start verify signal schemas services lifecycle-hook checkout'
     . /etc/kafka-node/broker.env
@@ -36,6 +37,7 @@ write_files:
     VOLUME_UUID='43728c6d-0cdb-4286-c043-4ff8aba05f09'
     SECRETS='KAFKA_UI_PASSWORD'
     NAME='kafka-1.example'
+    PEERS='kafka-2.example:29092,kafka-3.example:29092'
 - path: /etc/kafka-node/broker-1.yml
   content: |
     (broker-1/docker-compose.yml)
@@ -45,6 +47,7 @@ write_files:
     STEPS='packages claim disk mount directories start verify signal schemas services lifecycle-hook checkout'
     VOLUME_UUID='96108b45-7eca-852b-e1a3-f402b367684e'
     NAME='kafka-2.example'
+    PEERS='kafka-1.example:29092,kafka-3.example:29092'
 - path: /etc/kafka-node/broker-2.yml
   content: |
     (broker-2/docker-compose.yml)
@@ -54,6 +57,7 @@ write_files:
     STEPS='packages claim disk mount directories start verify signal schemas services lifecycle-hook checkout'
     VOLUME_UUID='24ac9597-07b7-be82-354e-6c04e042bb40'
     NAME='kafka-3.example'
+    PEERS='kafka-1.example:29092,kafka-2.example:29092'
 - path: /etc/kafka-node/broker-3.yml
   content: |
     (broker-3/docker-compose.yml)
@@ -88,6 +92,16 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |

@@ -37,6 +37,7 @@ write_files:
     VOLUME_UUID='b01bff18-b50d-a88b-c8bf-447040860978'
     SECRETS='APPLICATION_SECRET KAFKA_MANAGER_PASSWORD'
     NAME='kafka-1.example'
+    PEERS='kafka-2.example:29092,kafka-3.example:29092'
 - path: /etc/kafka-node/broker-1.yml
   content: |
     (broker-1/docker-compose.yml)
@@ -46,6 +47,7 @@ write_files:
     STEPS='packages claim disk mount directories start verify signal schemas services lifecycle-hook checkout'
     VOLUME_UUID='0563720f-0a32-29d3-1e51-b84d82cec7ea'
     NAME='kafka-2.example'
+    PEERS='kafka-1.example:29092,kafka-3.example:29092'
 - path: /etc/kafka-node/broker-2.yml
   content: |
     (broker-2/docker-compose.yml)
@@ -55,6 +57,7 @@ write_files:
     STEPS='packages claim disk mount directories start verify signal schemas services lifecycle-hook checkout'
     VOLUME_UUID='0294db67-657a-dbd3-169d-1e52089820f2'
     NAME='kafka-3.example'
+    PEERS='kafka-1.example:29092,kafka-2.example:29092'
 - path: /etc/kafka-node/broker-3.yml
   content: |
     (broker-3/docker-compose.yml)
@@ -89,6 +92,16 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |

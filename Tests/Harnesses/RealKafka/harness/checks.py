@@ -51,7 +51,7 @@ def is_up(lab, machine, broker_ids=None):
     give_keys(lab, machine)
     expect_match(machine.out("cloud-init status --long"), r"^status: done$", "cloud-init status")
     expect(machine.out("systemctl list-units --failed --plain --no-legend '*.mount' 'cloud-*' 'containerd*' 'docker*' 'kafka-node*'"), "", "failed units")
-    expect(machine.out("systemctl is-active kafka-room.scope"), "active", "the free space monitor (kafka-room.scope)")
+    expect(machine.out("systemctl is-active kafka-room"), "active", "the guard of the free space")
     expect(machine.out(f"findmnt -nro UUID,FSTYPE {node.MOUNT}"), f"{cluster_uuid(node.CLUSTER, node.BROKER_ID, *node.environment.get('CLUSTER_ID', '').split())} xfs", "the mount")
     expect(machine.out(f"awk '$2 == \"{node.MOUNT}\"' /etc/fstab | wc -l"), "1", "number of fstab entries for the mount")
     for directory in node.DATA_DIRECTORIES.split():

@@ -76,21 +76,55 @@ def extended(lab: Lab) -> Machine:
     return machine
 
 
-@scenario("full-volume", "Kafka stays down on a full volume, and starts once the reserve is released; no companion starts it", after="extended")
+def leave_free(machine: Machine, percent: float) -> None:
+    machine.out(f"rm -f /data/filler; fallocate -l $(($(stat -fc '%a*%S - %b*%S*{int(percent * 10)}/1000' /data))) /data/filler")
+
+
+def running(machine: Machine) -> list[str]:
+    return sorted(machine.out("systemctl -q is-active docker && docker ps -f name=broker -f name=zookeeper --format '{{.Names}}'").split())
+
+
+@scenario("full-volume", "a full volume stops the broker but not ZooKeeper; neither a companion, a little space nor a power loss starts it, "
+          "but releasing the reserve does", after="extended", fast=True)
 def full_volume(lab: Lab, machine: Machine) -> Machine:
-    seen, running = len(machine.console()), "docker inspect -f '{{.State.Running}}' broker"
-    machine.out("fallocate -l $(($(stat -fc %a*%S /data) - 1000000)) /data/filler")
-    machine.wait_for_console("step start failed: /data is full", since=seen)
-    expect_match(machine.out("kafka-node services"), "is not running", "starting the companions")
-    expect(machine.out(running), "false", "the broker's state")
-    expect(machine.out("rm /data/reserve"), "", "releasing the reserve")
+    leave_free(machine, 1.5)
+    machine.wait_for_console("stopping broker: /data is full.*delete /data/reserve")
+    machine.wait_until(lambda: running(machine) == ["zookeeper"], "only ZooKeeper to run")
+    expect(machine.out("ls /data/kafka-data/.kafka_cleanshutdown"), "/data/kafka-data/.kafka_cleanshutdown", "the mark of a clean shutdown")
+    machine.out("truncate -s -12M /data/filler; sleep 7")
+    expect_match(machine.out("kafka-node services"), "broker is not running", "starting the companions")
+    expect(running(machine), ["zookeeper"], "the containers at 98%")
+
+    machine.out("rm /data/filler")
     checks.status_when_up(machine)
-    checks.sees_brokers(lab, machine.node, [1])
+    machine.out("systemctl kill -s STOP kafka-room")
+    leave_free(machine, 0.1)
+    machine.kill()
+    machine.power_on()
+    machine.wait_for_console("step start failed: /data is full")
+    expect(machine.out("pgrep java"), "", "Kafka's processes after a power loss")
+    machine.out("rm /data/reserve")
+    machine.wait_for_boot()
     checks.records_are_there(lab, machine, machine.records)
+    machine.out("rm /data/filler")
     return machine
 
 
-@scenario("edited-broker", "`services` restarts an edited broker, but not a ZooKeeper that the operator has stopped", after="full-volume")
+@scenario("started-by-hand", "a shutdown stops the broker cleanly after `stop` and `start`, and while Docker's daemon is down", after="full-volume")
+def started_by_hand(_: Lab, machine: Machine) -> Machine:
+    stops = "docker logs broker 2>&1 | grep -c 'KafkaServer id=1. shut down completed'"
+    machine.out("kafka-node stop; kafka-node start; kafka-node verify")
+    before = int(machine.out(stops))
+    machine.reboot()
+    machine.wait_for_boot()
+    expect(int(machine.out(stops)), before + 1, "clean shutdowns in the broker's log")
+    machine.out("systemctl stop docker.socket docker; systemctl stop kafka-node")
+    expect(machine.out("ls /data/kafka-data/.kafka_cleanshutdown"), "/data/kafka-data/.kafka_cleanshutdown", "the mark of a clean shutdown")
+    expect(machine.run("kafka-node boot")[0], 0, "the exit status of `boot`")
+    return machine
+
+
+@scenario("edited-broker", "`services` restarts an edited broker, but not a ZooKeeper that the operator has stopped", after="started-by-hand")
 def edited_broker(_: Lab, machine: Machine) -> None:
     machine.wait_for_boot()
     machine.out("sed -i 's/^\\( *\\)KAFKA_BROKER_ID: 1/&\\n\\1EDITED: by-hand/' /etc/kafka-node/docker-compose.yml; kafka-node services", 1800)

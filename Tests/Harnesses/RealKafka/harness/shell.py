@@ -28,7 +28,9 @@ esac""",
     "docker": """. /etc/kafka-node/node.env
 case $1 in
   stop) exec request stop "$BROKER_ID" "$2" ;;
-  kill) exec request kill "$BROKER_ID" ;;
+  kill) exec request kill "$BROKER_ID" "$4" "$3" ;;
+  restart) exec request restart "$BROKER_ID" "$2" ;;
+  ps) [[ $2 != -q ]] || ls -d "/proc/$(cat "/etc/kafka-node/${4:6:-1}.pid")/root" 2> /dev/null; exit 0 ;;
   inspect) [ -e "/proc/$(cat "/etc/kafka-node/$4.pid")/root" ] && echo true; exit ;;
   exec) shift; while [[ $1 = -* ]]; do shift; done ;;
   *) exit 0 ;;

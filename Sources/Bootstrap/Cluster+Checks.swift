@@ -1,0 +1,40 @@
+package import Cluster
+import Catalog
+import Diagnostics
+import Services
+
+/// The checks of a node that can give way to the profile's content.
+extension Cluster {
+  /// Whether a broker that has lost its data waits until it can't become a leader.
+  package var holdsBlankBrokers: Bool { canAskPeers && userDataFormat.layout < .withoutBlankCheck }
+
+  /// Whether `kafka-node status` checks the quorum.
+  var checksQuorum: Bool { userDataFormat.layout < .withoutQuorumCheck }
+
+  /// What the nodes lack because of the layout, as phrases for a message.
+  package var omittedCode: [String] {
+    (userDataFormat.layout == .baseline ? ["the fixes of the boot steps since version 0.6"] : [])
+      + (canAskPeers && !holdsBlankBrokers
+        ? ["the check that keeps a broker with a blank volume from erasing the other replicas"] : [])
+      + (checksQuorum ? [] : ["the check of the quorum in `kafka-node status`"])
+  }
+
+  /// The node has client settings only for plaintext, and for the certificates that `security` creates.
+  private var canAskPeers: Bool {
+    nodes.count > 1 && (isSecured || interBrokerListener.securityProtocol.value == .plaintext)
+  }
+
+  /// The arguments that follow `--bootstrap-server` for a tool that asks the other brokers.
+  ///
+  /// One of these brokers' nodes is up whenever the quorum works.
+  func peerBootstrap(of node: ClusterNode) -> String {
+    let listener: Listener = interBrokerListener
+    let voters: [ClusterNode] = quorum.filter { $0.id != node.id }
+    let peers: [ClusterNode] = voters.isEmpty ? Array(nodes.lazy.filter { $0.id != node.id }.prefix(2)) : voters
+    let settings: ClientSettings = ClientSettings(
+      securityProtocol: listener.securityProtocol.value,
+      port: listener.port.value
+    )
+    return settings.bootstrap(servers: bootstrapServers(listener, of: peers))
+  }
+}

@@ -1,0 +1,18 @@
+#!/bin/bash
+# These commands stay plain text for as long as anything does.
+make_file_system() {
+  mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+}
+
+add_to_fstab() {
+  local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
+  grep -qxF "$line" /etc/fstab || replace_fstab "$line"
+}
+
+set_owner() {
+  chown -R "$OWNER" "$1"
+}
+
+check_out_commit() {
+  timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
+}

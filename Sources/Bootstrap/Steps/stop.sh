@@ -1,0 +1,30 @@
+#!/bin/bash
+# Runs when kafka-room.service stops. That unit is always active, however Kafka was started. EC2 gives an instance about three
+# minutes to shut down (awslabs/amazon-eks-ami#2390), of which the broker gets two. The rest is for the other containers.
+stop_at_shutdown() {
+  if [ "$(systemctl is-system-running)" = stopping ]; then
+    if is_docker_active; then
+      docker stop -t 120 broker || true
+    fi
+    stop_containers
+  fi
+}
+
+# Runs when kafka-node.service stops.
+stop_containers() {
+  rm -f $STOPPED_FOR_SPACE
+  is_docker_active || stop_broker_process
+  compose stop
+  stop_temporary_controller # with blank-combined
+}
+
+# Containers outlive Docker's daemon (`live-restore`). The broker is the Java process that has its data directory mounted.
+stop_broker_process() {
+  local pid
+  for pid in $(pgrep java); do
+    if [ "/proc/$pid/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]; then
+      kill "$pid"
+      timeout 120 tail --pid="$pid" -f /dev/null
+    fi
+  done
+}

@@ -1,0 +1,114 @@
+import TestSupport
+import Testing
+
+/// When a broker without data may start.
+@Suite(.waiting, .needsMachine)
+struct BlankVolumeTests {
+  private static let combined = """
+    release: 7.9.8
+    nodes: {count: 3, host: 'kafka-{id}.example.internal'}
+    services: [broker]
+    instance: {type: m5.large}
+    """
+
+  /// Broker 1 on a blank volume, in a cluster whose broker 2 is up. Each row has a leader, the replicas and the ISR.
+  private func machine(_ rows: [String] = [], profile: String = Machine.plain) throws -> Machine {
+    let machine = try Machine(profile: profile)
+    try machine.write("Mode: follower\nNode count: 214\n", to: "/zookeeper")
+    try machine.write("kafka-2:29092 (id: 2 rack: null) -> (\n", to: "/brokers")
+    let lines = rows.map { $0.split(separator: " ", omittingEmptySubsequences: false) }.map {
+      "\tTopic: a\tPartition: 1\tLeader: \($0[0])\tReplicas: \($0[1])\tIsr: \($0[2])\n"
+    }
+    try machine.write(lines.joined(), to: "/partitions")
+    return machine
+  }
+
+  /// Returns "started", or the error.
+  private func run(_ command: String, on machine: Machine, after setUp: String = ":") throws -> String {
+    try machine.run(
+      """
+      sleep() { SECONDS=$((SECONDS + 30)); }
+      export -f sleep
+      \(Machine.mount); kafka-node directories; \(setUp); kafka-node \(command) 2>&1 | grep '^kafka-node: .* '
+      grep -q 'quiet-pull \\(zookeeper \\)\\?broker$' /calls && echo started
+      """
+    ).output
+  }
+
+  @Test(arguments: [
+    [], ["2 1,2,3 2,3"], ["none 1 1"], ["none 2,3 3"], ["none 11,21 11"], ["2 1,2,11 2,11"],
+  ])
+  func `it starts if it can't become the leader of a partition with other replicas`(rows: [String]) throws {
+    #expect(try run("start", on: machine(rows)) == "started\n")
+  }
+
+  /// Kafka 2.3 prints no ISR for a partition without a leader.
+  @Test(arguments: ["none 1,2 1", "-1 2,1 1", "none 2,1 ", "2 2,1 2,1", "none 1,2 2"])
+  func `it waits while it could, and names both remedies`(row: String) throws {
+    #expect(
+      try run("start", on: machine(["2 1,2,3 2,3", row])) == """
+        kafka-node: this broker has no data, and would erase the replicas on broker 2. Start the other brokers, or attach its old \
+        volume. If it is lost, continue from the other replicas: sudo kafka-node elect-leaders
+
+        """
+    )
+  }
+
+  @Test(arguments: ["rm /brokers", "rm /brokers; : > /zookeeper", "echo 'exit 1' > /commands/kafka-topics"])
+  func `it waits if it can't ask`(fault: String) throws {
+    let output = try run("start", on: machine(), after: fault)
+    #expect(output.contains("has no data, and no other broker responds.") && !output.contains("started"), "\(output)")
+  }
+
+  @Test func `it does not trust one empty list of partitions`() throws {
+    let machine = try machine(["none 1,2 1"])
+    try machine.replace("kafka-topics", by: "if [ -e /asked ]; then cat /partitions; fi; touch /asked")
+    #expect(try run("start", on: machine).contains("would erase"))
+  }
+
+  @Test(arguments: ["rm /zookeeper", "touch /data/kafka-data/recovery-point-offset-checkpoint"])
+  func `a first launch and a node with data ask no other broker`(setUp: String) throws {
+    #expect(try run("start", on: machine(["none 1,2 1"]), after: setUp) == "started\n")
+  }
+
+  @Test(arguments: [
+    ("FEATURE_LEVEL_RECORD", true), ("FEATURE_LEVEL_RECORD REGISTER_BROKER_RECORD", false), ("", false),
+  ])
+  func `a KRaft quorum is new until a broker has registered`(records: String, isNew: Bool) throws {
+    let machine = try machine(["none 1,2 1"], profile: Self.combined)
+    try machine.replace("kafka-dump-log", by: "echo \(records)")
+    #expect(try run("start", on: machine, after: "echo controller > /stopped").contains("started") == isNew)
+    let calls = try machine.run("cat /calls").output
+    #expect(calls.contains("KAFKA_PROCESS_ROLES=controller -e KAFKA_LISTENERS=CONTROLLER://:9093 broker"))
+  }
+
+  @Test func `the broker of a previous volume can't write to a blank one when Docker starts`() throws {
+    let write = "touch /data/kafka-data/meta.properties 2> /dev/null; echo $?"
+    let machine = try Machine()
+    try machine.attach(Machine.makeOurs)
+    let run = try machine.run(
+      "kafka-node mount; kafka-node check_volume > /dev/null; \(write); kafka-node start > /dev/null; \(write)"
+    )
+    #expect(run.output == "1\n0\n")
+  }
+
+  @Test(arguments: [
+    ("none 1,2 1", "", "started"), ("none 1,2,3 3", "", "broker 3 may have more records."),
+    ("none 1,2,3 3", "3", "started"), ("none 1,3 3", "3", "started"),
+  ])
+  func `elect-leaders continues only without brokers that are named as lost`(row: String, lost: String, says: String)
+    throws
+  {
+    let machine = try machine([row])
+    try machine.replace(
+      "kafka-configs",
+      by: #"echo "${*: -2}" >> /told; sed -i '/Replicas: 1,2/{s/none/2/; s/Isr: .*/Isr: 2/}' /partitions"#
+    )
+    #expect(try run("elect-leaders \(lost)", on: machine).contains(says))
+    let setting = "-config unclean.leader.election.enable"
+    #expect(
+      try machine.run("cat /told 2> /dev/null").output
+        == (says == "started" ? "--add\(setting)=true\n--delete\(setting)\n" : "")
+    )
+  }
+}

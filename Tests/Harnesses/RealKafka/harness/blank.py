@@ -1,0 +1,124 @@
+"""Boot scenarios in which a broker of three returns with a blank volume."""
+import re
+from functools import partial
+
+from . import checks
+from .checks import expect, expect_match
+from .clusters import cluster
+from .kafka import Client
+from .lab import Lab
+from .machine import Machine
+from .profile import settings
+from .runner import scenario
+from .secured import secured_cluster, secured_options
+
+HELD = "step start failed: this broker has no data, and would erase the replicas"
+HAS_STARTED = "kafka-node: verify"
+
+
+def give_blank_volume(lab: Lab, machine: Machine, is_new_instance: bool = True) -> None:
+    if is_new_instance:
+        machine.new_instance()
+    machine.attach(lab.volume())
+
+
+def segments(machine: Machine) -> str:
+    return machine.out("cd /data/kafka-data && sha256sum orders-*/*.log")
+
+
+def wait_for_voter(machine: Machine) -> None:
+    machine.wait_until(lambda: machine.out("systemctl -q is-active docker && docker ps -qf name=zookeeper -f name=controller"), "the voter")
+
+
+def check_records(lab: Lab, machines: list[Machine]) -> None:
+    """Checks that all brokers are healthy, and that every acknowledged record is there."""
+    for machine in machines:
+        machine.wait_for_boot()
+    first = machines[0]
+    client = Client(lab.profile.release, first.node.bootstrap, first.node.settings)
+    first.wait_until(lambda: [len(in_sync) for _, in_sync in client.replicas("orders")] == [3] * 6, "all replicas to be in sync")
+    checks.records_are_there(lab, first, first.records)
+    machines[-1].wait_until(lambda: "\nhealthy\n" in machines[-1].out("kafka-node status"), "a healthy status")
+
+
+def lose_volume(lab: Lab, machines: list[Machine], is_crash: bool, is_first: bool) -> list[Machine]:
+    *survivors, blank = machines
+    before = [segments(machine) for machine in survivors]
+    for machine in survivors:
+        machine.kill() if is_crash else machine.shut_down()
+    blank.kill()
+    # After a crash, Docker restarts the old instance's broker before any boot step has run.
+    give_blank_volume(lab, blank, is_new_instance=not (is_crash and is_first))
+    if is_first:
+        blank.power_on()
+        wait_for_voter(blank)
+    for machine in survivors:
+        machine.power_on()
+    for machine in survivors:
+        machine.wait_for_boot()
+    if not is_first:
+        blank.power_on()
+    blank.wait_for_console(f"{HELD}|{HAS_STARTED}")
+    if HAS_STARTED in blank.console():
+        lab.note("the other brokers led all partitions, so the blank broker started by itself")
+    else:
+        status = blank.out("kafka-node status")
+        expect_match(status, f"^{HELD}.*attach its old volume", "the status")
+        expect(blank.out("docker ps -qf name=^broker$"), "", "the blank broker's container")
+        command = re.search(r"sudo (kafka-node [\w-]+)$", status, re.M)[1]
+        code, said = blank.run(command)
+        expect(code, 0, f"{command} ({said[-800:]})")
+        lab.note(f"the blank broker waited for `{command}`")
+    check_records(lab, machines)
+    expect([segments(machine) for machine in survivors], before, "the other brokers' segments")
+    return machines
+
+
+def lose_majority(lab: Lab, machines: list[Machine]) -> None:
+    """Follows "Two volumes are lost" in docs/recover.md, after two blank voters have formed an empty cluster."""
+    survivor, *lost = machines
+    before = segments(survivor)
+    for machine in machines:
+        machine.kill()
+    for machine in lost:
+        give_blank_volume(lab, machine)
+        machine.power_on()
+    for machine in lost:
+        machine.wait_for_boot()
+    expect(lost[0].out("kafka-node tool kafka-topics --list 2> /dev/null"), "", "the topics of the blank voters' cluster")
+    survivor.power_on()
+    survivor.wait_for_console("step verify failed|kafka-node: checkout")
+    expect(segments(survivor), before, "the survivor's segments")
+    lab.note(f"beside the empty cluster, the survivor reports: {survivor.out('kafka-node status | sed /^Filesystem/Q')}")
+
+    survivor.out("kafka-node stop")
+    for machine in lost:
+        machine.kill()
+        give_blank_volume(lab, machine)
+    survivor.reboot()
+    wait_for_voter(survivor)
+    lost[0].power_on()
+    survivor.wait_for_boot()
+    code, said = lost[0].run(f"kafka-node elect-leaders {lost[1].node.id}")
+    expect(code, 0, f"the election ({said[-800:]})")
+    lost[1].power_on()
+    check_records(lab, machines)
+
+
+CLUSTERS = {
+    "zookeeper": ("prod", settings("services=[zookeeper, broker]"), cluster),
+    "kraft": ("kraft-prod", settings("release=7.9.8", "services=[controller, broker]"), cluster),
+    "elr": ("kraft-prod", settings("services=[controller, broker]"), cluster),
+    "secured": ("kraft-prod", settings("release=7.9.8") + secured_options("broker"), secured_cluster),
+}
+for name, (profile, options, start) in CLUSTERS.items():
+    previous = f"blank-{name}"
+    scenario(previous, "three nodes that run only Kafka", profile=profile, options=options)(start)
+    for stop in ("stopped", "crashed"):
+        for order in ("last", "first"):
+            scenario(current := f"blank-{name}-{stop}-{order}", f"all nodes have {stop}; the one with a blank volume returns {order}, and no record is lost",
+                     after=previous)(partial(lose_volume, is_crash=stop == "crashed", is_first=order == "first"))
+            previous = current
+    scenario(f"blank-{name}-majority", "two blank voters form an empty cluster; the survivor's records are recovered", after=previous)(lose_majority)
+scenario("prod-blank", "all nodes stop, and the last returns with a blank volume; it waits for the election, and no record is lost", after="prod-reboot",
+         fast=True)(partial(lose_volume, is_crash=False, is_first=False))
