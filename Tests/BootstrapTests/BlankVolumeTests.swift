@@ -11,7 +11,9 @@ struct BlankVolumeTests {
     instance: {type: m5.large}
     """
 
-  /// Broker 1 on a blank volume, in a cluster whose broker 2 is up. Each row has a leader, the replicas and the ISR.
+  /// Broker 1 on a blank volume, in a cluster whose broker 2 is up.
+  ///
+  /// Each row has a leader, the replicas and the ISR.
   private func machine(_ rows: [String] = [], profile: String = Machine.plain) throws -> Machine {
     let machine = try Machine(profile: profile)
     try machine.write("Mode: follower\nNode count: 214\n", to: "/zookeeper")

@@ -58,7 +58,10 @@ struct BootTests {
   func service(fault: (missing: String, step: String)) throws {
     let machine = try machine(profile: Machine.withRegistry)
     // The fault is fixed while the service waits for the second time.
-    try machine.replace("sleep", by: "[ $1 != 30 ] || echo >> /waits; [ $(wc -l < /waits) != 2 ] || [ ! -e /gone ] || mv /gone \(fault.missing)")
+    try machine.replace(
+      "sleep",
+      by: "[ $1 != 30 ] || echo >> /waits; [ $(wc -l < /waits) != 2 ] || [ ! -e /gone ] || mv /gone \(fault.missing)"
+    )
     try machine.replace("blkid", by: #"[ -e /disks ] && exec /usr/sbin/blkid "$@""#)
     let run = try machine.run(
       "mv \(fault.missing) /gone; timeout 120 kafka-node service; echo status $?",

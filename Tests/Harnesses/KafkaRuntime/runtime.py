@@ -32,6 +32,7 @@ TOOL_CLASSES = {
     "kafka-console-producer": "ConsoleProducer",
     "kafka-consumer-groups": "ConsumerGroupCommand",
     "kafka-dump-log": "DumpLogSegments",
+    "kafka-features": "FeatureCommand",
     "kafka-get-offsets": "GetOffsetShell",
     "kafka-leader-election": "LeaderElectionCommand",
     "kafka-log-dirs": "LogDirsCommand",

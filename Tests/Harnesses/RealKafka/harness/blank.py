@@ -1,5 +1,6 @@
-"""Boot scenarios in which a broker of three returns with a blank volume."""
+"""Boot scenarios in which brokers with blank volumes meet a cluster that has data."""
 import re
+import shlex
 from functools import partial
 
 from . import checks
@@ -10,6 +11,7 @@ from .lab import Lab
 from .machine import Machine
 from .profile import settings
 from .runner import scenario
+from .scenarios import first_boot
 from .secured import secured_cluster, secured_options
 
 HELD = "step start failed: this broker has no data, and would erase the replicas"
@@ -103,6 +105,31 @@ def lose_majority(lab: Lab, machines: list[Machine]) -> None:
     expect(code, 0, f"the election ({said[-800:]})")
     lost[1].power_on()
     check_records(lab, machines)
+
+
+def growing(count: int) -> list[str]:
+    nodes = f"{{count: {count}, host: 'kafka-{{id}}.example.internal'}}"
+    return settings("draft=false", f"nodes={nodes}", "services=[broker]", "delivery=[launch-template]")
+
+
+@scenario("grown", "the two blank nodes that grow a single broker start without a further step", profile="kraft-dev", options=growing(1))
+def grown(lab: Lab) -> None:
+    first = first_boot(lab)
+    # The first stage, as `cluster.sh roll` applies and records it.
+    compose = shlex.quote(lab.profile.render(*growing(3))[0].compose)
+    code, said = first.run("kafka-node tool kafka-features upgrade --feature kraft.version=1 && "
+                           f"printf %s {compose} > /etc/kafka-node/docker-compose.yml && kafka-node stop && kafka-node boot")
+    expect(code, 0, f"the first stage ({said[-800:]})")
+    (lab.profile.folder / lab.profile.name / "launched-in").write_text("stage 1 started\nstage 1 done\n")
+    added = [lab.machine(node, slot=node.id - 1) for node in lab.profile.render(*growing(3))[1:]]
+    for machine in added:
+        machine.attach(lab.volume())
+        machine.power_on()
+    for machine in added:
+        machine.wait_for_boot()
+        checks.sees_brokers(lab, machine.node, [1, 2, 3])
+        expect(re.findall("step start failed.*", machine.console()), [], "the failures of the step `start`")
+    checks.records_are_there(lab, added[0], first.records)
 
 
 CLUSTERS = {

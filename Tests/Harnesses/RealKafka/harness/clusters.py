@@ -91,8 +91,26 @@ def one_of_three_replaced(lab, machines):
     return machines
 
 
+def hang_voters(lab, machines):
+    def signal(machine, name):
+        machine.out(f"kill -{name} $(docker inspect -f '{{{{.State.Pid}}}}' $(docker ps -qf name=zookeeper -f name=controller))")
+
+    def wait_for_status(machine, pattern):
+        machine.wait_until(lambda: re.search(pattern, machine.out("kafka-node status | sed /^Filesystem/Q"), re.M), f"a status with {pattern!r}")
+    signal(machines[2], "STOP")
+    wait_for_status(machines[2], "is not in a quorum")
+    signal(machines[1], "STOP")
+    wait_for_status(machines[0], "quorum")
+    for machine in machines[1:]:
+        signal(machine, "CONT")
+    wait_for_status(machines[0], "^healthy$")
+    return machines
+
+
 scenario("kraft-prod", "KRaft: three controllers and three brokers; 10,000 records read back by an external client", profile="kraft-prod")(cluster)
 scenario("kraft-prod-replaced", "KRaft: one of three brokers is killed and replaced during writes; no records are lost", after="kraft-prod")(one_of_three_replaced)
+for name in ("prod", "kraft-prod"):
+    scenario(f"{name}-hung", "`kafka-node status` reports a hung voter, and then a lost quorum", after=name)(hang_voters)
 scenario("init", "the three nodes of the profile that `init` writes form a quorum and accept records", profile="orders",
          options=settings("delivery=[launch-template]"))(cluster)
 

@@ -18,9 +18,8 @@ from . import local_api, nodes, places, profile, shell
 from .places import sh
 
 SMALL = {"KAFKA_HEAP_OPTS": "-Xmx256m", "KAFKA_JVM_PERFORMANCE_OPTS": "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"}
-# The image's directory of start scripts, and the tools that the images of Tests/Harnesses/KafkaRuntime lack.
-SCRIPTS = "etc/confluent/docker"
-TOOLS = {"kafka-features": "org.apache.kafka.tools.FeatureCommand", "zookeeper-security-migration": "kafka.admin.ZkSecurityMigrator"}
+# The tools that the images of Tests/Harnesses/KafkaRuntime lack.
+TOOLS = {"zookeeper-security-migration": "kafka.admin.ZkSecurityMigrator"}
 # The boot steps that run here, before and after Kafka starts.
 EARLY_STEPS = ("directories", "secrets", "keys", "passwords")
 LATE_STEPS = ("zookeeper", "new-users")
@@ -205,7 +204,7 @@ class Cluster:
         (machine.folder / f"etc/kafka-node/{service}.pid").write_text(str(machine.processes[service].pid))
 
     def pull(self, release):
-        """Unpacks a release's images, and splits their start script into `configure` and `launch`, as in Confluent's images."""
+        """Unpacks a release's images, and adds the missing tools."""
         for name, (root, config) in nodes.unpacked(release, self.folder / f"images-{release}").items():
             self.images[name] = root, config
             if "/cp-kafka:" not in name:
@@ -213,8 +212,6 @@ class Cluster:
             (root / "var/tmp").mkdir(parents=True, exist_ok=True)
             topics = (root / "usr/bin/kafka-topics").read_text()
             files = {f"usr/bin/{tool}": re.sub(r"\S+TopicCommand", main, topics) for tool, main in TOOLS.items()}
-            files[f"{SCRIPTS}/configure"] = f"#!/bin/bash\n/{SCRIPTS}/run --print-properties > /etc/kafka/kafka.properties\n"
-            files[f"{SCRIPTS}/launch"] = (root / SCRIPTS / "run").read_text().replace("/usr/bin/kafka-storage", "true")
             for path, text in files.items():
                 (root / path).write_text(text)
                 (root / path).chmod(0o755)
