@@ -135,10 +135,11 @@ package struct UserDataBuilder: Sendable {
     let files = NodeFile.all(of: nodes, in: cluster).compactMap(item) + commonFiles
     let header = header(of: launch, launchHash: launchHash)
     let tree: Mapping = tree(files)
-    let layout: CodeLayout = cluster.userDataFormat.layout
-    let userData = UserData(header: layout.isCondensed ? [header[0]] : header, tree: tree, isCompressed: isCompressed)
+    let userData = UserData(header: header, tree: tree, isCompressed: isCompressed)
     // The boundaries of version 0.6 include this second attempt.
-    if layout != .baseline || userData.isWithinSizeLimit || cluster.packages.isEmpty { return userData }
+    if cluster.userDataFormat.layout != .baseline || userData.isWithinSizeLimit || cluster.packages.isEmpty {
+      return userData
+    }
     return UserData(header: [header[0]], tree: tree, isCompressed: isCompressed)
   }
 
@@ -183,12 +184,13 @@ package struct UserDataBuilder: Sendable {
       : "broker \(launch.nodes[0].id) of \(cluster.name), \(launch.nodes[0].host)"
     let id = cluster.hasVolumeIdentity ? "ID" : String(launch.nodes[0].id)
     let tags = Tag.identity(of: cluster).map { "\($0.key)=\($0.value)" } + ["\(Tag.brokerKey)=\(id)"]
+    let hasAdvice: Bool = !cluster.userDataFormat.layout.isCondensed
     return [
       "kafka-cloud-init: \(broker), launch \(launchHash)",
-      "Troubleshooting: sudo kafka-node status",
-      cluster.claimsVolumes
-        ? "Requires an existing data volume with the tags \(tags.joined(separator: " "))"
-        : "An Auto Scaling replacement starts empty without data.claim and route53.",
+      hasAdvice ? "Troubleshooting: sudo kafka-node status" : nil,
+      cluster.claimsVolumes ? "Requires an existing data volume with the tags \(tags.joined(separator: " "))" : nil,
+      hasAdvice && !cluster.claimsVolumes
+        ? "An Auto Scaling replacement starts empty without data.claim and route53." : nil,
       cluster.needsPermissions
         ? launch.instanceProfile.map { "Requires the IAM role of instance profile \($0)." } : nil,
       cluster.hostedZone.map { "Requires the Route 53 hosted zone \($0)." },

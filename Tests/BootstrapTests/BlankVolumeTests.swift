@@ -62,14 +62,18 @@ struct BlankVolumeTests {
     #expect(output.contains("has no data, and no other broker responds.") && !output.contains("started"), "\(output)")
   }
 
+  @Test func `a broker that is still up counts for more than a new quorum`() throws {
+    #expect(try run("start", on: machine(["2 2,1 2,1"]), after: "rm /zookeeper").contains("would erase"))
+  }
+
   @Test func `it does not trust one empty list of partitions`() throws {
     let machine = try machine(["none 1,2 1"])
     try machine.replace("kafka-topics", by: "if [ -e /asked ]; then cat /partitions; fi; touch /asked")
     #expect(try run("start", on: machine).contains("would erase"))
   }
 
-  @Test(arguments: ["rm /zookeeper", "touch /data/kafka-data/recovery-point-offset-checkpoint"])
-  func `a first launch and a node with data ask no other broker`(setUp: String) throws {
+  @Test(arguments: ["rm /zookeeper /brokers", "touch /data/kafka-data/recovery-point-offset-checkpoint"])
+  func `a first launch and a node with data do not wait`(setUp: String) throws {
     #expect(try run("start", on: machine(["none 1,2 1"]), after: setUp) == "started\n")
   }
 
@@ -79,7 +83,9 @@ struct BlankVolumeTests {
   func `a KRaft quorum is new until a broker has registered`(records: String, isNew: Bool) throws {
     let machine = try machine(["none 1,2 1"], profile: Self.combined)
     try machine.replace("kafka-dump-log", by: "echo \(records)")
-    #expect(try run("start", on: machine, after: "echo controller > /stopped").contains("started") == isNew)
+    #expect(
+      try run("start", on: machine, after: "rm /brokers; echo controller > /stopped").contains("started") == isNew
+    )
     let calls = try machine.run("cat /calls").output
     #expect(calls.contains("KAFKA_PROCESS_ROLES=controller -e KAFKA_LISTENERS=CONTROLLER://:9093 broker"))
   }

@@ -589,19 +589,20 @@ wait_if_blank() {
   chattr -i "$MOUNT/kafka-data"
 }
 
+# Asks the brokers first, because one that is still up knows the partitions even if blank voters have formed a new quorum.
 wait_for_cluster() {
   local deadline=$((SECONDS + 60))
-  until is_new_cluster; do
-    if [ "$(ask_peers list_brokers)" ]; then
-      # Check twice, because a new controller sends the brokers their list before the partitions (onControllerFailover in Kafka).
-      check_partitions
-      sleep 3
-      check_partitions
+  until [ "$(ask_peers list_brokers)" ]; do
+    if is_new_cluster; then
       return
     fi
     ((SECONDS < deadline)) || fail_as_blank "no other broker responds"
     sleep 3
   done
+  # Check twice, because a new controller sends the brokers their list before the partitions (onControllerFailover in Kafka).
+  check_partitions
+  sleep 3
+  check_partitions
 }
 
 # Runs a function whose Kafka tools ask the other brokers, from a temporary container.

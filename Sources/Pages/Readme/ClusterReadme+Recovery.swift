@@ -36,7 +36,8 @@ extension ClusterReadme {
       volume in place of the blank one. If that volume is lost, run `sudo kafka-node elect-leaders` on the node, which gives up the records \
       that the newly elected replicas lack.
 
-      **Start the nodes that have data first.** A majority of blank nodes forms an empty cluster; see docs/recover.md of kafka-cloud-init.
+      **Start the nodes that have data first.** A blank node can form a quorum with one that has stale metadata, and a majority of \
+      blank nodes forms an empty cluster; see docs/recover.md of kafka-cloud-init.
       """
   }
 }

@@ -990,16 +990,16 @@ write_files:
     }
     wait_for_cluster() {
       local deadline=$((SECONDS + 60))
-      until is_new_cluster; do
-        if [ "$(ask_peers list_brokers)" ]; then
-          check_partitions
-          sleep 3
-          check_partitions
+      until [ "$(ask_peers list_brokers)" ]; do
+        if is_new_cluster; then
           return
         fi
         ((SECONDS < deadline)) || fail_as_blank "no other broker responds"
         sleep 3
       done
+      check_partitions
+      sleep 3
+      check_partitions
     }
     ask_peers() {
       BOOTSTRAP=$PEERS IN_CONTAINER='compose run --rm --no-deps -T broker' "$@"

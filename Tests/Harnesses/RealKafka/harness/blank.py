@@ -29,7 +29,7 @@ def segments(machine: Machine) -> str:
 
 
 def wait_for_voter(machine: Machine) -> None:
-    machine.wait_until(lambda: machine.out("systemctl -q is-active docker && docker ps -qf name=zookeeper -f name=controller"), "the voter")
+    machine.wait_until(lambda: machine.out("systemctl -q is-active docker && docker ps -qf name=zookeeper -f name=controller -f name=^broker$"), "the voter")
 
 
 def check_records(lab: Lab, machines: list[Machine]) -> None:
@@ -46,15 +46,18 @@ def check_records(lab: Lab, machines: list[Machine]) -> None:
 def lose_volume(lab: Lab, machines: list[Machine], is_crash: bool, is_first: bool) -> list[Machine]:
     *survivors, blank = machines
     before = [segments(machine) for machine in survivors]
-    for machine in survivors:
-        machine.kill() if is_crash else machine.shut_down()
-    blank.kill()
+    if not is_crash:
+        for machine in survivors:
+            machine.out("kafka-node compose stop broker")
+    for machine in machines:
+        machine.kill()
     # After a crash, Docker restarts the old instance's broker before any boot step has run.
     give_blank_volume(lab, blank, is_new_instance=not (is_crash and is_first))
     if is_first:
         blank.power_on()
         wait_for_voter(blank)
-    for machine in survivors:
+    # If a broker is also a voter, the first has stale metadata, and must not form a quorum with the blank one (docs/node.md).
+    for machine in reversed(survivors):
         machine.power_on()
     for machine in survivors:
         machine.wait_for_boot()
@@ -62,7 +65,7 @@ def lose_volume(lab: Lab, machines: list[Machine], is_crash: bool, is_first: boo
         blank.power_on()
     blank.wait_for_console(f"{HELD}|{HAS_STARTED}")
     if HAS_STARTED in blank.console():
-        lab.note("the other brokers led all partitions, so the blank broker started by itself")
+        lab.note("the other brokers led all partitions, so the blank broker started without a further step")
     else:
         status = blank.out("kafka-node status")
         expect_match(status, f"^{HELD}.*attach its old volume", "the status")
@@ -143,9 +146,9 @@ for name, (profile, options, start) in CLUSTERS.items():
     scenario(previous, "three nodes that run only Kafka", profile=profile, options=options)(start)
     for stop in ("stopped", "crashed"):
         for order in ("last", "first"):
-            scenario(current := f"blank-{name}-{stop}-{order}", f"all nodes have {stop}; the one with a blank volume returns {order}, and no record is lost",
+            scenario(current := f"blank-{name}-{stop}-{order}", f"all brokers have {stop}; the one with a blank volume returns {order}, and no record is lost",
                      after=previous)(partial(lose_volume, is_crash=stop == "crashed", is_first=order == "first"))
             previous = current
     scenario(f"blank-{name}-majority", "two blank voters form an empty cluster; the survivor's records are recovered", after=previous)(lose_majority)
-scenario("prod-blank", "all nodes stop, and the last returns with a blank volume; it waits for the election, and no record is lost", after="prod-reboot",
+scenario("prod-blank", "all brokers stop, and the last returns with a blank volume; it waits for the election, and no record is lost", after="prod-reboot",
          fast=True)(partial(lose_volume, is_crash=False, is_first=False))
