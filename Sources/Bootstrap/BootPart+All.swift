@@ -154,7 +154,11 @@ extension BootPart {
     .functions(.blank) { $1.holdsBlankBrokers }.reading([
       NodeVariable("PEERS", needsNewInstance: .never) { $0.cluster.peerBootstrap(of: $0.node) }
     ]),
-    .functions(.blankKraft) { $1.holdsBlankBrokers && !$1.hasZooKeeper },
+    .functions(.blankKraft) { $1.holdsBlankBrokers && !$1.hasZooKeeper }.reading([
+      NodeVariable("QUORUM", needsNewInstance: .never) {
+        $0.cluster.registersControllers ? String($0.cluster.quorum.count) : nil
+      }
+    ]),
     // A blank controller can't vote in a dynamic quorum.
     .functions(.blankCombined) { $1.holdsBlankBrokers && $0.node.isBrokerController && !$1.hasDynamicQuorum }.reading([
       NodeVariable("CONTROLLER_LISTENERS", needsNewInstance: .never) {

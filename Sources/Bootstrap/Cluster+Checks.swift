@@ -19,6 +19,14 @@ extension Cluster {
       + (checksQuorum ? [] : ["the check of the quorum in `kafka-node status`"])
   }
 
+  /// Whether the controllers of a new cluster register in its metadata log, as they do from metadata version 3.7 (KIP-919).
+  ///
+  /// Before Kafka 4.0, `inter.broker.protocol.version` selects the metadata version with which storage is formatted.
+  var registersControllers: Bool {
+    release.number >= Version(7, 7, 0)
+      && !brokerProperties.contains { $0.name.value == "inter.broker.protocol.version" }
+  }
+
   /// The node has client settings only for plaintext, and for the certificates that `security` creates.
   private var canAskPeers: Bool {
     nodes.count > 1 && (isSecured || interBrokerListener.securityProtocol.value == .plaintext)

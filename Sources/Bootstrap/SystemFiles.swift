@@ -11,7 +11,7 @@ enum SystemFiles {
   static func all(of cluster: Cluster, networkCount: Int) -> [NodeFile] {
     var files = [
       NodeFile(path: "\(units)/kafka-node.service", content: service(deletesRecord: cluster.managedZone != nil)),
-      NodeFile(path: "\(units)/kafka-node-boot.service", content: bootService),
+      NodeFile(path: "\(units)/kafka-node-boot.service", content: bootService(in: cluster.userDataFormat.layout)),
       NodeFile(path: "\(units)/docker.service.d/kafka-node.conf", content: dockerDropIn(of: cluster)),
       NodeFile(path: "/etc/docker/daemon.json", content: dockerSettings(of: cluster, networkCount: networkCount)),
     ]
@@ -90,8 +90,9 @@ enum SystemFiles {
   /// Restarting this unit leaves the containers running. systemd restarts it if it is killed, for example for lack of
   /// memory.
   ///
-  /// The unit enables SIGPIPE, which systemd ignores by default, so that a step behaves as it does in an operator's shell.
-  private static let bootService = """
+  /// The code of `Baseline` relies on SIGPIPE, which systemd ignores by default.
+  private static func bootService(in layout: CodeLayout) -> String {
+    """
     [Unit]
     After=kafka-node.service
     PartOf=kafka-node.service
@@ -99,10 +100,10 @@ enum SystemFiles {
     ExecStart=/usr/sbin/kafka-node service
     RemainAfterExit=yes
     Restart=on-failure
-    IgnoreSIGPIPE=no
-    StandardOutput=journal+console
+    \(layout == .baseline ? "IgnoreSIGPIPE=no\n" : "")StandardOutput=journal+console
 
     """
+  }
 
   /// The systemd unit that stops Kafka before the data volume is full, and before a shutdown.
   ///

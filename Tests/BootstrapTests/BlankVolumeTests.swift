@@ -78,13 +78,22 @@ struct BlankVolumeTests {
   }
 
   @Test(arguments: [
-    ("FEATURE_LEVEL_RECORD", true), ("FEATURE_LEVEL_RECORD REGISTER_BROKER_RECORD", false), ("", false),
+    ("start", "1 2 3 3", "", true), ("start", "1 2 3", "REGISTER_BROKER_RECORD", false), ("start", "1 2 2", "", false),
+    ("elect-leaders 3", "1 2", "", true),
   ])
-  func `a KRaft quorum is new until a broker has registered`(records: String, isNew: Bool) throws {
+  func `a KRaft quorum is new if all voters have registered, but no broker`(
+    command: String,
+    voters: String,
+    more: String,
+    isNew: Bool
+  ) throws {
     let machine = try machine(["none 1,2 1"], profile: Self.combined)
-    try machine.replace("kafka-dump-log", by: "echo \(records)")
+    try machine.replace(
+      "kafka-dump-log",
+      by: #"echo FEATURE_LEVEL_RECORD \#(more); printf '{"controllerId":%s,\n' \#(voters)"#
+    )
     #expect(
-      try run("start", on: machine, after: "rm /brokers; echo controller > /stopped").contains("started") == isNew
+      try run(command, on: machine, after: "rm /brokers; echo controller > /stopped").contains("started") == isNew
     )
     let calls = try machine.run("cat /calls").output
     #expect(calls.contains("KAFKA_PROCESS_ROLES=controller -e KAFKA_LISTENERS=CONTROLLER://:9093 broker"))

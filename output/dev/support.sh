@@ -836,7 +836,6 @@ PartOf=kafka-node.service
 ExecStart=/usr/sbin/kafka-node service
 RemainAfterExit=yes
 Restart=on-failure
-IgnoreSIGPIPE=no
 StandardOutput=journal+console
 EOF
   install -Dm 644 /dev/stdin /etc/systemd/system/docker.service.d/kafka-node.conf << 'EOF'

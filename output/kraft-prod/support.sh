@@ -327,7 +327,7 @@ require_docker() {
 # Reports a lost quorum, and voters that have not caught up for 15 seconds. Kafka lists a dead voter as a
 # follower. The last two columns are LastCaughtUpTimestamp and Status, and the leader's time in the first row is the current time.
 check_quorum() {
-  tool timeout 30 kafka-metadata-quorum --bootstrap-server $BOOTSTRAP describe --replication 2> /dev/null | awk '
+  tool timeout 50 kafka-metadata-quorum --bootstrap-server $BOOTSTRAP describe --replication 2> /dev/null | awk '
     $NF == "Leader" { now = $(NF - 1) }
     $NF == "Follower" && now - $(NF - 1) > 15000 { print "controller " $1 " is not in a quorum" }' ||
     echo "the quorum did not respond in time"
@@ -630,21 +630,26 @@ fail_as_blank() {
 
 # elect-leaders [BROKER...]: gives up the records that only this broker and the named ones had, and starts this broker.
 step_elect-leaders() {
-  local LOST=$* partitions down
-  partitions=$(list_partitions)
-  down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_replicas_except "$LOST $(ask_peers list_brokers)")
-  [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
-  ask_peers elect_unclean
+  local LOST=$* brokers partitions down
+  brokers=$(ask_peers list_brokers) || true
+  if [ "$brokers" ]; then
+    partitions=$(list_partitions)
+    down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_replicas_except "$LOST $brokers")
+    [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
+    ask_peers elect_unclean
+  fi
   step_start
 }
 
 # True if this node's controller is in a quorum with which no broker has registered. The first leader begins the log with the
 # feature levels. A controller that joins an older quorum gets a snapshot instead of this file, or registrations in its first fetch.
+# All voters that are not lost must have registered too. One with data could still return, win an election, and elect this broker.
 is_new_cluster() {
-  local records log=/var/lib/kafka/data/__cluster_metadata-0/00000000000000000000.log
-  records=$(IN_CONTAINER='docker exec controller' \
-    tool timeout 50 kafka-dump-log --cluster-metadata-decoder --max-bytes 1000000 --files $log 2>&1) || return
-  [[ $records = *FEATURE_LEVEL_RECORD* && $records != *REGISTER_BROKER_RECORD* ]]
+  local found file=/var/lib/kafka/data/__cluster_metadata-0/00000000000000000000.log
+  found=$(IN_CONTAINER='docker exec controller' tool timeout 50 kafka-dump-log --cluster-metadata-decoder --files $file |
+    grep -oE 'FEATURE_|BROKER_|controllerId":[0-9]*' | sort -u) || return
+  # One word is for the feature levels, and one for each voter.
+  [[ $found != *BROKER_* ]] && (($(wc -w <<< "$found ${LOST-}") > ${QUORUM-0}))
 }
 
 # The tool fails if a partition has no replica left, which the step `start` then reports.
@@ -939,7 +944,6 @@ PartOf=kafka-node.service
 ExecStart=/usr/sbin/kafka-node service
 RemainAfterExit=yes
 Restart=on-failure
-IgnoreSIGPIPE=no
 StandardOutput=journal+console
 EOF
   install -Dm 644 /dev/stdin /etc/systemd/system/docker.service.d/kafka-node.conf << 'EOF'

@@ -639,11 +639,14 @@ fail_as_blank() {
 
 # elect-leaders [BROKER...]: gives up the records that only this broker and the named ones had, and starts this broker.
 step_elect-leaders() {
-  local LOST=$* partitions down
-  partitions=$(list_partitions)
-  down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_replicas_except "$LOST $(ask_peers list_brokers)")
-  [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
-  ask_peers elect_unclean
+  local LOST=$* brokers partitions down
+  brokers=$(ask_peers list_brokers) || true
+  if [ "$brokers" ]; then
+    partitions=$(list_partitions)
+    down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_replicas_except "$LOST $brokers")
+    [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
+    ask_peers elect_unclean
+  fi
   step_start
 }
 
@@ -952,7 +955,6 @@ PartOf=kafka-node.service
 ExecStart=/usr/sbin/kafka-node service
 RemainAfterExit=yes
 Restart=on-failure
-IgnoreSIGPIPE=no
 StandardOutput=journal+console
 EOF
   install -Dm 644 /dev/stdin /etc/systemd/system/docker.service.d/kafka-node.conf << 'EOF'

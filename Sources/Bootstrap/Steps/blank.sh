@@ -82,10 +82,13 @@ fail_as_blank() {
 
 # elect-leaders [BROKER...]: gives up the records that only this broker and the named ones had, and starts this broker.
 step_elect-leaders() {
-  local LOST=$* partitions down
-  partitions=$(list_partitions)
-  down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_replicas_except "$LOST $(ask_peers list_brokers)")
-  [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
-  ask_peers elect_unclean
+  local LOST=$* brokers partitions down
+  brokers=$(ask_peers list_brokers) || true
+  if [ "$brokers" ]; then
+    partitions=$(list_partitions)
+    down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_replicas_except "$LOST $brokers")
+    [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
+    ask_peers elect_unclean
+  fi
   step_start
 }

@@ -37,7 +37,7 @@ extension ClusterReadme {
       that the newly elected replicas lack.
 
       **Start the nodes that have data first.** A blank node can form a quorum with one that has stale metadata, and a majority of \
-      blank nodes forms an empty cluster; see docs/recover.md of kafka-cloud-init.
+      blank nodes forms an empty one; see docs/recover.md of kafka-cloud-init.
       """
   }
 }

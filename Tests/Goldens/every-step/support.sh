@@ -311,6 +311,7 @@ tool() {
   if [ -t 0 ] && [ -t 1 ]; then
     tty=-t
   fi
+  # shellcheck disable=SC2016  # the container's shell expands them
   ${IN_CONTAINER-docker exec -i $tty broker} sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
 }
 
@@ -654,13 +655,13 @@ step_secrets() {
   done
   sync "$file"
   # If there is a step `metadata`, it writes the file.
-  has_word "$STEPS" metadata || write_env
+  has_word "$STEPS" metadata || write_env ''
 }
 
-# write_env [LINE...]: writes Compose's variables in one rename, so that Compose never sees only some of them.
+# write_env MORE_LINES: writes Compose's variables in one rename, so that Compose never sees only some of them.
 write_env() {
   local text file=${COMPOSE_FILE%/*}/.env
-  text=$(cat "$MOUNT/.kafka-node" && printf '%s\n' "$@")
+  text=$(cat "$MOUNT/.kafka-node" && echo "$1")
   # Leave an unchanged file alone, so that a reboot works even if the root volume is full.
   if ! echo "$text" | cmp -s "$file"; then
     umask 077
@@ -671,12 +672,12 @@ write_env() {
 
 # Adds values from the instance metadata, such as the public address, to Compose's variables.
 step_metadata() {
-  local pair value lines=()
+  local pair value lines=''
   for pair in $INSTANCE_METADATA; do
     value=$(instance_metadata "${pair#*=}")
-    lines+=("${pair%%=*}=$value")
+    lines+="${pair%%=*}=$value"$'\n'
   done
-  write_env "${lines[@]}"
+  write_env "$lines"
 }
 
 # kafka-cloud-init 0.1 called this step `identity`.
@@ -749,19 +750,20 @@ wait_if_blank() {
   chattr -i "$MOUNT/kafka-data"
 }
 
+# Asks the brokers first, because one that is still up knows the partitions even if blank voters have formed a new quorum.
 wait_for_cluster() {
   local deadline=$((SECONDS + 60))
-  until is_new_cluster; do
-    if [ "$(ask_peers list_brokers)" ]; then
-      # Check twice, because a new controller sends the brokers their list before the partitions (onControllerFailover in Kafka).
-      check_partitions
-      sleep 3
-      check_partitions
+  until [ "$(ask_peers list_brokers)" ]; do
+    if is_new_cluster; then
       return
     fi
     ((SECONDS < deadline)) || fail_as_blank "no other broker responds"
     sleep 3
   done
+  # Check twice, because a new controller sends the brokers their list before the partitions (onControllerFailover in Kafka).
+  check_partitions
+  sleep 3
+  check_partitions
 }
 
 # Runs a function whose Kafka tools ask the other brokers, from a temporary container.
@@ -798,11 +800,14 @@ fail_as_blank() {
 
 # elect-leaders [BROKER...]: gives up the records that only this broker and the named ones had, and starts this broker.
 step_elect-leaders() {
-  local LOST=$* partitions down
-  partitions=$(list_partitions)
-  down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_replicas_except "$LOST $(ask_peers list_brokers)")
-  [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
-  ask_peers elect_unclean
+  local LOST=$* brokers partitions down
+  brokers=$(ask_peers list_brokers) || true
+  if [ "$brokers" ]; then
+    partitions=$(list_partitions)
+    down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_replicas_except "$LOST $brokers")
+    [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
+    ask_peers elect_unclean
+  fi
   step_start
 }
 
@@ -818,7 +823,7 @@ elect_unclean() (
 step_verify() {
   until list_brokers; do
     if ((SECONDS >= 90)); then
-      fail "this broker did not respond in time." ${PEERS+Check that a majority of the quorum is up.} $(check_container broker)
+      fail "this broker did not respond in time." ${PEERS+Check that a majority of the quorum is up.} "$(check_container broker)"
     fi
     sleep 5
   done

@@ -24,6 +24,7 @@ write_files:
     COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
     DIRECTORY='cp-all-in-one-community'
     HOSTED_ZONE='Z0123456789ABCDEFGHIJ'
+    QUORUM='3'
     BROKER_ID=''
     STEPS='packages claim disk mount directories secrets route53 start verify schemas services checkout'
     . /etc/kafka-node/broker.env
@@ -332,7 +333,6 @@ write_files:
     ExecStart=/usr/sbin/kafka-node service
     RemainAfterExit=yes
     Restart=on-failure
-    IgnoreSIGPIPE=no
     StandardOutput=journal+console
 - path: /etc/systemd/system/docker.service.d/kafka-node.conf
   content: |
@@ -714,7 +714,7 @@ write_files:
       is_docker_active || fail "Docker is not running."
     }
     check_quorum() {
-      tool timeout 30 kafka-metadata-quorum --bootstrap-server $BOOTSTRAP describe --replication 2> /dev/null | awk '
+      tool timeout 50 kafka-metadata-quorum --bootstrap-server $BOOTSTRAP describe --replication 2> /dev/null | awk '
         $NF == "Leader" { now = $(NF - 1) }
         $NF == "Follower" && now - $(NF - 1) > 15000 { print "controller " $1 " is not in a quorum" }' ||
         echo "the quorum did not respond in time"
@@ -1025,18 +1025,21 @@ write_files:
         "If it is lost, continue from the other replicas: sudo kafka-node elect-leaders"
     }
     step_elect-leaders() {
-      local LOST=$* partitions down
-      partitions=$(list_partitions)
-      down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_replicas_except "$LOST $(ask_peers list_brokers)")
-      [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
-      ask_peers elect_unclean
+      local LOST=$* brokers partitions down
+      brokers=$(ask_peers list_brokers) || true
+      if [ "$brokers" ]; then
+        partitions=$(list_partitions)
+        down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_replicas_except "$LOST $brokers")
+        [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
+        ask_peers elect_unclean
+      fi
       step_start
     }
     is_new_cluster() {
-      local records log=/var/lib/kafka/data/__cluster_metadata-0/00000000000000000000.log
-      records=$(IN_CONTAINER='docker exec controller' \
-        tool timeout 50 kafka-dump-log --cluster-metadata-decoder --max-bytes 1000000 --files $log 2>&1) || return
-      [[ $records = *FEATURE_LEVEL_RECORD* && $records != *REGISTER_BROKER_RECORD* ]]
+      local found file=/var/lib/kafka/data/__cluster_metadata-0/00000000000000000000.log
+      found=$(IN_CONTAINER='docker exec controller' tool timeout 50 kafka-dump-log --cluster-metadata-decoder --files $file |
+        grep -oE 'FEATURE_|BROKER_|controllerId":[0-9]*' | sort -u) || return
+      [[ $found != *BROKER_* ]] && (($(wc -w <<< "$found ${LOST-}") > ${QUORUM-0}))
     }
     elect_unclean() {
       run_tool kafka-leader-election --election-type unclean --all-topic-partitions || true

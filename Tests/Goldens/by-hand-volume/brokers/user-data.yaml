@@ -22,6 +22,7 @@ write_files:
     REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
     COMMIT='e511f47329fd2632e7ff422a67a6f0af88fee855'
     DIRECTORY='cp-all-in-one-community'
+    QUORUM='1'
     BROKER_ID=''
     STEPS='packages claim disk mount directories secrets start verify schemas services checkout'
     . /etc/kafka-node/broker.env
@@ -70,7 +71,6 @@ write_files:
     ExecStart=/usr/sbin/kafka-node service
     RemainAfterExit=yes
     Restart=on-failure
-    IgnoreSIGPIPE=no
     StandardOutput=journal+console
 - path: /etc/systemd/system/docker.service.d/kafka-node.conf
   content: |

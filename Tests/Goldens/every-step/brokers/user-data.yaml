@@ -95,7 +95,6 @@ write_files:
     ExecStart=/usr/sbin/kafka-node service
     RemainAfterExit=yes
     Restart=on-failure
-    IgnoreSIGPIPE=no
     StandardOutput=journal+console
 - path: /etc/systemd/system/docker.service.d/kafka-node.conf
   content: |
@@ -214,12 +213,12 @@ write_files:
       if [ ! -e $repo ]; then
         rm -rf $repo.new
         git init -q $repo.new
-        cd $repo.new
+        cd $repo.new || exit
         check_out_commit || fail "git fetch failed."
         sync
         mv $repo.new $repo
       fi
-      cd "$repo/$DIRECTORY"
+      cd "$repo/$DIRECTORY" || exit
       write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
       # Compose then uses the original here too, with the same project and variables.
       if [ ! "$COMPOSE_FILE" -ef docker-compose.yml ]; then

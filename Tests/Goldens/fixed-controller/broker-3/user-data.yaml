@@ -31,6 +31,7 @@ write_files:
     NAME='kafka-3.example'
     GROUP='fixed-controller-broker-3'
     PEERS='kafka-1.example:29092,kafka-2.example:29092'
+    QUORUM='3'
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -51,7 +52,6 @@ write_files:
     ExecStart=/usr/sbin/kafka-node service
     RemainAfterExit=yes
     Restart=on-failure
-    IgnoreSIGPIPE=no
     StandardOutput=journal+console
 - path: /etc/systemd/system/docker.service.d/kafka-node.conf
   content: |

@@ -32,6 +32,7 @@ write_files:
     NAME='kafka-1.example'
     GROUP='fixed-kraft-broker-1'
     PEERS='kafka-2.example:29092,kafka-3.example:29092'
+    QUORUM='3'
     CONTROLLER_LISTENERS='CONTROLLER://:9093'
 - path: /etc/systemd/system/kafka-node.service
   content: |
@@ -53,7 +54,6 @@ write_files:
     ExecStart=/usr/sbin/kafka-node service
     RemainAfterExit=yes
     Restart=on-failure
-    IgnoreSIGPIPE=no
     StandardOutput=journal+console
 - path: /etc/systemd/system/docker.service.d/kafka-node.conf
   content: |

@@ -31,6 +31,7 @@ write_files:
     NAME='kafka-2.example'
     GROUP='fixed-kraft-broker-2'
     PEERS='kafka-1.example:29092,kafka-3.example:29092'
+    QUORUM='3'
     CONTROLLER_LISTENERS='CONTROLLER://:9093'
 - path: /etc/systemd/system/kafka-node.service
   content: |
@@ -52,7 +53,6 @@ write_files:
     ExecStart=/usr/sbin/kafka-node service
     RemainAfterExit=yes
     Restart=on-failure
-    IgnoreSIGPIPE=no
     StandardOutput=journal+console
 - path: /etc/systemd/system/docker.service.d/kafka-node.conf
   content: |

@@ -23,6 +23,7 @@ write_files:
     COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
     DIRECTORY='cp-all-in-one-community'
     GROUP='volume-controller-brokers'
+    QUORUM='3'
     BROKER_ID=''
     STEPS='packages claim disk mount directories secrets start verify signal schemas services lifecycle-hook checkout'
     . /etc/kafka-node/broker.env
@@ -80,7 +81,6 @@ write_files:
     ExecStart=/usr/sbin/kafka-node service
     RemainAfterExit=yes
     Restart=on-failure
-    IgnoreSIGPIPE=no
     StandardOutput=journal+console
 - path: /etc/systemd/system/docker.service.d/kafka-node.conf
   content: |

@@ -23,6 +23,7 @@ write_files:
     COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
     DIRECTORY='cp-all-in-one-community'
     GROUP='volume-kraft-brokers'
+    QUORUM='3'
     CONTROLLER_LISTENERS='CONTROLLER://:9093'
     BROKER_ID=''
     STEPS='packages claim disk mount directories secrets start verify signal schemas services lifecycle-hook checkout'
@@ -81,7 +82,6 @@ write_files:
     ExecStart=/usr/sbin/kafka-node service
     RemainAfterExit=yes
     Restart=on-failure
-    IgnoreSIGPIPE=no
     StandardOutput=journal+console
 - path: /etc/systemd/system/docker.service.d/kafka-node.conf
   content: |

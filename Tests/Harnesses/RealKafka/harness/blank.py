@@ -1,6 +1,8 @@
 """Boot scenarios in which brokers with blank volumes meet a cluster that has data."""
 import re
 import shlex
+import shutil
+import time
 from functools import partial
 
 from . import checks
@@ -25,7 +27,8 @@ def give_blank_volume(lab: Lab, machine: Machine, is_new_instance: bool = True) 
 
 
 def segments(machine: Machine) -> str:
-    return machine.out("cd /data/kafka-data && sha256sum orders-*/*.log")
+    """Checksums without file names, because a broker renames the directory of a partition that its cluster does not list."""
+    return machine.out("sha256sum /data/kafka-data/orders-*/*.log | cut -c -64")
 
 
 def wait_for_voter(machine: Machine) -> None:
@@ -80,27 +83,31 @@ def lose_volume(lab: Lab, machines: list[Machine], is_crash: bool, is_first: boo
 
 
 def lose_majority(lab: Lab, machines: list[Machine]) -> None:
-    """Follows "Two volumes are lost" in docs/recover.md, after two blank voters have formed an empty cluster."""
+    """Starts the survivor beside two blank nodes. Then follows "Two volumes are lost" in docs/recover.md."""
     survivor, *lost = machines
     before = segments(survivor)
     for machine in machines:
         machine.kill()
+    snapshot = lab.volume()
+    shutil.copyfile(survivor.volumes["data"].path, snapshot.path)
     for machine in lost:
         give_blank_volume(lab, machine)
         machine.power_on()
     for machine in lost:
-        machine.wait_for_boot()
-    expect(lost[0].out("kafka-node tool kafka-topics --list 2> /dev/null"), "", "the topics of the blank voters' cluster")
+        machine.wait_for_console("step start failed|kafka-node: checkout")
+    lab.note(f"the blank brokers {'have started' if HAS_STARTED in lost[0].console() else 'wait'}")
     survivor.power_on()
-    survivor.wait_for_console("step verify failed|kafka-node: checkout")
+    survivor.wait_for_console(HAS_STARTED)
+    # Long enough for elections, and for the sessions of brokers to expire.
+    time.sleep(75)
     expect(segments(survivor), before, "the survivor's segments")
-    lab.note(f"beside the empty cluster, the survivor reports: {survivor.out('kafka-node status | sed /^Filesystem/Q')}")
 
-    survivor.out("kafka-node stop")
-    for machine in lost:
+    for machine in machines:
         machine.kill()
+    for machine in lost:
         give_blank_volume(lab, machine)
-    survivor.reboot()
+    survivor.attach(snapshot)
+    survivor.power_on()
     wait_for_voter(survivor)
     lost[0].power_on()
     survivor.wait_for_boot()
@@ -149,6 +156,6 @@ for name, (profile, options, start) in CLUSTERS.items():
             scenario(current := f"blank-{name}-{stop}-{order}", f"all brokers have {stop}; the one with a blank volume returns {order}, and no record is lost",
                      after=previous)(partial(lose_volume, is_crash=stop == "crashed", is_first=order == "first"))
             previous = current
-    scenario(f"blank-{name}-majority", "two blank voters form an empty cluster; the survivor's records are recovered", after=previous)(lose_majority)
+    scenario(f"blank-{name}-majority", "two blank voters form a quorum; the survivor keeps its records, and the cluster is recovered", after=previous)(lose_majority)
 scenario("prod-blank", "all brokers stop, and the last returns with a blank volume; it waits for the election, and no record is lost", after="prod-reboot",
          fast=True)(partial(lose_volume, is_crash=False, is_first=False))
