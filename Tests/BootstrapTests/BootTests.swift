@@ -60,7 +60,7 @@ struct BootTests {
     // The fault is fixed while the service waits for the second time.
     try machine.replace(
       "sleep",
-      by: "[ $1 != 30 ] || echo >> /waits; [ $(wc -l < /waits) != 2 ] || [ ! -e /gone ] || mv /gone \(fault.missing)"
+      by: "[ $1 = 30 ] || exit 0; echo >> /waits; [ $(wc -l < /waits) != 2 ] || mv /gone \(fault.missing)"
     )
     try machine.replace("blkid", by: #"[ -e /disks ] && exec /usr/sbin/blkid "$@""#)
     let run = try machine.run(
@@ -111,7 +111,7 @@ struct BootTests {
   @Test func `a failed optional step does not block later steps, and its state says so`() throws {
     let machine = try machine(profile: Machine.withRegistry)
     try machine.set(["OPTIONAL_STEPS": "schemas"])
-    try machine.replace("kafka-topics", by: "echo 'no leader' >&2; exit 1")
+    try machine.replace("kafka-topics", by: "[[ $* != *--create* ]]")
     let run = try machine.run("kafka-node boot > /dev/null 2>&1; cd /run/kafka-node/steps; cat schemas services")
     #expect(run.output == "optional: could not create _schemas. Start the other brokers.\ndone\n")
   }

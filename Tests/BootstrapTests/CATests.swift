@@ -137,12 +137,15 @@ struct CATests {
   }
 
   @Test func `a failed renewal is reported until a renewal succeeds`() throws {
-    let run = try node().run(
+    let node = try node()
+    // Only a cluster with alarms has this file.
+    try node.machine.write(String(contentsOfFile: "\(steps)/certificate-metric.sh", encoding: .utf8), to: "/metric.sh")
+    let run = try node.run(
       """
       kafka-node keys &> /dev/null
-      report() { kafka-node renewal &> /dev/null; echo $?; (. /etc/kafka-node/support.sh; certificate_metric) 2>&1 | grep -o RenewalFailed; }
+      report() { kafka-node renewal &> /dev/null; echo $?; (. /etc/kafka-node/node.env; . /etc/kafka-node/support.sh; . /metric.sh; certificate_metric) 2>&1 | grep -o RenewalFailed; }
       report; echo AccessDeniedException > /ec2/refusal; report
-      (. /etc/kafka-node/node.env; . /etc/kafka-node/support.sh; mountpoint() { :; }; up=false find_problems 2>&1) | grep -o '^certificate renewal failed'
+      (. /etc/kafka-node/node.env; . /etc/kafka-node/support.sh; mountpoint() { :; }; find_problems false 2>&1) | grep -o '^certificate renewal failed'
       : > /ec2/refusal; report
       """
     )

@@ -572,7 +572,7 @@ is_volume() {
 wait_for_disk() {
   local attempt disk
   for attempt in {1..45}; do
-    disk=$(lsblk -dnpo NAME,SERIAL | awk -v serial="${1/-/}" '$2 == serial {print $1}')
+    disk=$(lsblk -dnpo NAME,SERIAL | awk -v serial="${1/-/}" '$2 == serial {print $1}') || exit
     # On Xen instances, disks have no serial number, so look the disk up by its device name.
     disk=${disk:-$(find_by_name 2> /dev/null || true)}
     if [ "$disk" ] && is_volume "$disk" "$1"; then
