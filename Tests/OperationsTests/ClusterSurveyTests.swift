@@ -233,7 +233,7 @@ extension ClusterScriptTests {
         1 3 kafka-leader-election 2
           No data volume found. Run output/shop/cluster.sh replace 2
         cluster.sh: cancelled. To confirm without a prompt, pass --blank-volumes.
-        kafka-leader-election --bootstrap-server localhost:29092 --election-type unclean --all-topic-partitions
+        kafka-leader-election --bootstrap-server localhost:29092 --admin.config /dev/stdin --election-type unclean --all-topic-partitions
         2
         All brokers are up. To send a test record, run: output/shop/cluster.sh connect
         4
