@@ -3118,7 +3118,7 @@ warn_of_missing_fixes() {
   while read -r marker risk; do
     brokers=$(instances broker,id state=running | while read -r broker instance; do
       if grep -qsxF "lacks: $marker" "$scratch/$instance.status"; then echo "$broker"; fi
-    done | xargs)
+    done | sort -n | xargs)
     if [ "$brokers" ]; then
       log "Warning: broker ${brokers// /, } lacks a fix, without which $risk. Run $self launch, then replace one broker at a time."
     fi
