@@ -50,12 +50,13 @@ import Testing
       release: 7.3.15
       nodes: {count: 3, host: 'kafka-{id}.orders.internal', zones: [us-east-1a, us-east-1b, us-east-1c]}
       delivery: [cloudformation]
-      instance: {type: m5.xlarge}
-      metrics: {}
+      instance:
+        type: m5.xlarge
+        tags: {team: payments, environment: production, unit: finance, owner: platform, tier: gold, app: orders}
       """
     )
     let template = try scratch.read("output/orders/cloudformation.yaml")
-    #expect(template.utf8.count <= 51_200)
+    #expect(template.utf8.count <= 51_200 && template.contains("SubnetUsEast1a: {Type:"))
     #expect(template.ranges(of: "AWS::AutoScaling::AutoScalingGroup").count == 3)
     // The next render reads it back.
     #expect(try scratch.run(["render", "cluster.yaml", "--check"]).status == 0)

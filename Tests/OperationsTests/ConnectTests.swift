@@ -121,7 +121,7 @@ import Testing
     let outcome = try scratch.shell(
       functions + """
         mkdir data; echo 'leaked changed' > data/.users; kafka-node() { :; }
-        { sed -n '/^has_word/p' output/shop/support.sh; echo 'list_users() { echo client leaked; }'; } > etc/support.sh
+        { sed -n '/^has_word/,/^}/p' output/shop/support.sh; echo 'list_users() { echo client leaked; }'; } > etc/support.sh
         echo 'create_user() { echo $1 >> stored; }' >> etc/support.sh
         for STEPS in 'verify passwords' 'verify passwords new-users'; do store_passwords "$(list_changed_passwords)"; done
         cat stored
