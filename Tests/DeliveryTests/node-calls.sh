@@ -19,7 +19,7 @@ foreign=$(aws ec2 create-volume --availability-zone ap-northeast-2a --size 1 --q
 (
   set +e
   # The bundle is downloaded but not installed, because it would write to this machine's /etc.
-  sed "s:/etc/kafka-node:$PWD/etc:g; /install_bundle/d" etc/node.env "$steps"/{aws,claim,route53,leave,signal,alarms,lifecycle-hook,bundle,ca-parameter}.sh > steps.sh
+  sed "s:/etc/kafka-node:$PWD/etc:g; /install_bundle/d" etc/node.env "$steps"/{aws,instance-tag,claim,route53,leave,signal,alarms,lifecycle-hook,bundle,ca-parameter}.sh > steps.sh
   . ./steps.sh
   MOUNT=$PWD BROKER_ID=${BROKER_ID:-1} HOST=${HOST:-kafka-1.$CLUSTER.internal}
   aws() {
