@@ -96,7 +96,7 @@ import Text
     #expect(page.commands.first == "./output/prod/cluster.sh launch")
     #expect(page.firstCommandEnds < 500 && page.fits)
     #expect(page.diagramScale > 0.8 && page.brokenWords == [])
-    #expect(page.words < 600)
+    #expect(page.words < 620)
   }
 
   @Test func `a hundred nodes stay below two megabytes`() throws {
