@@ -91,7 +91,7 @@ package struct Pipeline {
       compose: compose,
       encoding: encoding,
       previous: profile.carryover.userDataFormat
-    )
+    ).fittingTemplate(compose: compose, encoding: encoding, carryover: profile.carryover)
 
     if purpose == .write { profile.checkName(into: &diagnostics) }
     var ofChange = DiagnosticCollector()

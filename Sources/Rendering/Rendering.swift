@@ -24,6 +24,7 @@ package struct Rendering: Sendable {
   /// Builds the user-data, support.sh, and the bundle that nodes download at boot.
   let builder: UserDataBuilder
   let carryover: Carryover
+  let templateFile: TemplateFile
   let lineage: Lineage
   /// The version of kafka-cloud-init.
   let program: String
@@ -39,6 +40,7 @@ package struct Rendering: Sendable {
     self.rollout = rollout
     previousFiles = resolved.state?.generatedFiles
     carryover = resolved.carryover
+    templateFile = TemplateFile(userData: userData, carryover: carryover)
     lineage = Lineage(
       of: cluster,
       documents: launches.map(\.document),
@@ -69,8 +71,9 @@ package struct Rendering: Sendable {
 
   private func checkTemplate(into diagnostics: inout DiagnosticCollector) {
     // Check only clusters with more than 16 launch templates, or with a bundle. Others never reach CloudFormation's limits.
-    guard cluster.delivers(.cloudformation), launches.count > 16 || cluster.bundle != nil else { return }
-    let template = template(asGzip: true)
+    guard cluster.delivers(.cloudformation), launches.count > TemplateFile.maxInlineLaunches || cluster.bundle != nil
+    else { return }
+    let template = templateFile.template(asGzip: true)
     let excess = Self.maxEntries.compactMap { section, most -> (what: String, most: Int)? in
       let count = template.sections[section]?.mapping?.entries.count ?? 0
       return count > most ? ("\(count) \(section.lowercased())", most) : nil

@@ -31,6 +31,10 @@ struct UserDataPacker {
   ///
   /// If there are errors, `launches` is incomplete.
   private(set) var errors = DiagnosticCollector()
+  /// The CloudFormation template, if it was built to measure it.
+  private(set) var template: [UInt8]?
+  /// Whether CloudFormation's size limit has decided the layout, and not EC2's.
+  private(set) var isLimitedByTemplate: Bool = false
 
   /// Builds user-data that fits EC2's size limit.
   ///
@@ -72,6 +76,36 @@ struct UserDataPacker {
     }
     return attempt(.bundled(.fullWithMainSteps), .minimal)
   }
+
+  /// The user-data in the first layout whose CloudFormation template needs no S3 bucket, if that of `Baseline` needs none.
+  ///
+  /// Whoever deploys the template directly depends on that as others depend on the form. `user_data_form` lifts this limit.
+  func fittingTemplate(compose: ComposeFiles, encoding: Encoding, carryover: Carryover) -> UserDataPacker {
+    guard cluster.delivers(.cloudformation), cluster.requestedForm == nil, !errors.hasErrors,
+      launches.count <= TemplateFile.maxInlineLaunches
+    else { return self }
+    func measured(_ packer: UserDataPacker) -> UserDataPacker {
+      var packer: UserDataPacker = packer
+      packer.template = TemplateFile(userData: packer, carryover: carryover).bytes
+      return packer
+    }
+    func fitting(_ layout: CodeLayout) -> UserDataPacker? {
+      var format: UserDataFormat = cluster.userDataFormat
+      format.layout = layout
+      let smaller: Cluster = cluster.downloading(images: compose.nodes.joined().flatMap(\.images), format: format)
+      var packer: UserDataPacker = UserDataPacker(of: smaller, compose: compose, encoding: encoding, reusing: self)
+      if packer.errors.hasErrors { return nil }
+      packer = measured(packer)
+      packer.isLimitedByTemplate = true
+      return packer.needsBucket ? nil : packer
+    }
+    let current: UserDataPacker = measured(self)
+    guard current.needsBucket, let baseline: UserDataPacker = fitting(.baseline) else { return current }
+    let smaller: [CodeLayout] = CodeLayout.allCases.filter { $0 > cluster.userDataFormat.layout && $0 != .baseline }
+    return smaller.lazy.compactMap(fitting).first ?? baseline
+  }
+
+  private var needsBucket: Bool { (template?.count ?? 0) > CloudFormation.Template.inlineLimit }
 
   /// The form that the profile asks for, or else that of the running cluster.
   private static func keptForm(of cluster: Cluster, encoding: Encoding, previous: UserDataFormat?) -> UserDataFormat? {

@@ -50,9 +50,8 @@ import Testing
       release: 7.3.15
       nodes: {count: 3, host: 'kafka-{id}.orders.internal', zones: [us-east-1a, us-east-1b, us-east-1c]}
       delivery: [cloudformation]
-      instance:
-        type: m5.xlarge
-        tags: {team: payments, environment: production, unit: finance, owner: platform, tier: gold, app: orders}
+      instance: {type: m5.xlarge}
+      metrics: {}
       """
     )
     let template = try scratch.read("output/orders/cloudformation.yaml")

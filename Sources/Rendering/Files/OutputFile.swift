@@ -99,7 +99,7 @@ extension Rendering {
       files.append(.json(path: Terraform.File.root.path) { rest })
     }
     if cluster.delivers(.cloudformation) {
-      files.append(OutputFile(CloudFormation.path) { cloudFormation })
+      files.append(OutputFile(CloudFormation.path) { templateFile.userData.template ?? templateFile.bytes })
     }
     return files
   }
@@ -141,9 +141,7 @@ extension Rendering {
   }
 
   /// The AWS resources that the cluster needs.
-  fileprivate var stack: Stack {
-    Stack(of: cluster, templates: launches.map(\.template), bundle: builder.bundle, carryover: carryover)
-  }
+  fileprivate var stack: Stack { templateFile.stack }
 
   fileprivate var terraform: Terraform {
     Terraform(of: stack, userData: launches.map(\.terraformFile))
@@ -152,38 +150,6 @@ extension Rendering {
   /// Reports conflicts between the generated Terraform module and a user's own file in the same directory.
   package func checkTerraform(_ file: Source, into diagnostics: inout DiagnosticCollector) {
     if cluster.delivers(.terraform) { terraform.check(file, into: &diagnostics) }
-  }
-
-  /// The largest template, in bytes, that CloudFormation accepts without S3 (AWS CloudFormation user guide, "Quotas").
-  private static let largestTemplate = 51_200
-
-  /// The contents of the CloudFormation template file.
-  ///
-  /// The user-data is embedded as plain text if the size limits of EC2 and CloudFormation allow that. Otherwise it is
-  /// compressed, and a readable copy or a summary is added to the template's metadata if there is space.
-  var cloudFormation: [UInt8] {
-    // With more than 16 launch templates, go straight to gzip. The CloudFormation template will need S3 whatever the encoding.
-    if launches.count > 16 { return template(asGzip: true).bytes() }
-    if !launches.contains(where: \.form.isCompressed) {
-      let text = template(asGzip: false).bytes()
-      if text.count <= Self.largestTemplate { return text }
-    }
-    let nodes = launches.flatMap(\.nodes)
-    let readings: [CloudFormation.ReadableUserData] = [
-      .document(builder.documentForGzip(of: launches[0].userData)),
-      .summary(steps: UserData.steps(of: nodes, in: cluster), composeFile: nodes[0].composeFile),
-    ]
-    let template = template(asGzip: true)
-    return readings.lazy.map(template.bytes).first { $0.count <= Self.largestTemplate } ?? template.bytes()
-  }
-
-  /// The CloudFormation template, with the user-data as text or as gzip.
-  func template(asGzip: Bool) -> CloudFormation.Template {
-    CloudFormation.Template(
-      of: stack,
-      userData: launches.map { asGzip ? builder.documentForGzip(of: $0.userData) : $0.document },
-      asGzip: asGzip
-    )
   }
 
   /// Whether an Auto Scaling group spans several zones.

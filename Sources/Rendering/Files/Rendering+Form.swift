@@ -23,8 +23,13 @@ extension Rendering {
   func reportOmittedCode(into diagnostics: inout DiagnosticCollector) {
     let omitted: [String] = cluster.omittedCode
     if omitted.isEmpty { return }
+    let isLimitedByTemplate: Bool = templateFile.userData.isLimitedByTemplate
+    let limit: String = isLimitedByTemplate ? "CloudFormation's limit for a template without S3" : "EC2's size limit"
+    let form: String = cluster.waitsForBundle ? "bundle" : cluster.userDataFormat.isCompressed ? "gzip" : "text"
     let remedy: String =
-      if cluster.waitsForBundle {
+      if isLimitedByTemplate {
+        "set `user_data_form: \(form)`; `cluster.sh launch` then uploads the template to S3"
+      } else if cluster.waitsForBundle {
         "shorten `cloud_config` or the files of your own services"
       } else if cluster.userDataFormat.isCompressed {
         "set `user_data_form: bundle`; the nodes then download code from Parameter Store"
@@ -33,7 +38,7 @@ extension Rendering {
       }
     diagnostics.warning(
       .codeOmitted,
-      "to fit EC2's size limit, the user-data leaves out \(formattedList(omitted))",
+      "to fit \(limit), the user-data leaves out \(formattedList(omitted))",
       at: cluster.location,
       help: remedy
     )

@@ -85,6 +85,24 @@ import Testing
     #expect(outcome.status == 0 && !outcome.errors.contains("code-omitted"), "\(outcome.errors)")
   }
 
+  @Test func `a template that needed no bucket in version 0.6 needs one only if the profile says so`() throws {
+    let scratch = try rendered(
+      """
+      cluster: orders
+      release: 7.3.15
+      nodes: {count: 3, host: 'kafka-{id}.orders.internal', zones: [us-east-1a, us-east-1b, us-east-1c]}
+      delivery: [cloudformation]
+      metrics: {}
+      """
+    )
+    #expect(try scratch.read("output/orders/cloudformation.yaml").utf8.count <= 51_200)
+    let warning = try scratch.run(["render", "cluster.yaml"]).errors
+    let form = try #require(warning.firstMatch(of: /`user_data_form: (\w+)`.*S3/)?.output.1)
+    let lifted = try scratch.run(["render", "cluster.yaml", "--set", "user_data_form=\(form)"])
+    #expect(lifted.status == 0 && !lifted.errors.contains("code-omitted"))
+    #expect(try scratch.read("output/orders/cloudformation.yaml").utf8.count > 51_200)
+  }
+
   @Test func `a unit that the profile replaces is not installed over it`() throws {
     let path = "/etc/systemd/system/kafka-room.service"
     let result = try render(

@@ -1,0 +1,53 @@
+import Bootstrap
+import Cluster
+import Compose
+import Delivery
+
+/// The CloudFormation template of a cluster, with its user-data.
+struct TemplateFile {
+  /// With more launch templates, the template needs S3 whatever the encoding.
+  static let maxInlineLaunches: Int = 16
+
+  let userData: UserDataPacker
+  let carryover: Carryover
+
+  /// The AWS resources that the cluster needs.
+  var stack: Stack {
+    Stack(
+      of: userData.cluster,
+      templates: userData.launches.map(\.template),
+      bundle: userData.builder.bundle,
+      carryover: carryover
+    )
+  }
+
+  /// The contents of the file.
+  ///
+  /// The user-data is embedded as plain text if the size limits of EC2 and CloudFormation allow that. Otherwise it is
+  /// compressed, and a readable copy or a summary is added to the template's metadata if there is space.
+  var bytes: [UInt8] {
+    let launches: [RenderedNodeGroup] = userData.launches
+    let limit: Int = CloudFormation.Template.inlineLimit
+    if launches.count > Self.maxInlineLaunches { return template(asGzip: true).bytes() }
+    if !launches.contains(where: \.form.isCompressed) {
+      let text: [UInt8] = template(asGzip: false).bytes()
+      if text.count <= limit { return text }
+    }
+    let nodes: [RenderedNode] = launches.flatMap(\.nodes)
+    let readings: [CloudFormation.ReadableUserData] = [
+      .document(userData.builder.documentForGzip(of: launches[0].userData)),
+      .summary(steps: UserData.steps(of: nodes, in: userData.cluster), composeFile: nodes[0].composeFile),
+    ]
+    let template: CloudFormation.Template = template(asGzip: true)
+    return readings.lazy.map(template.bytes).first { $0.count <= limit } ?? template.bytes()
+  }
+
+  /// The template, with the user-data as text or as gzip.
+  func template(asGzip: Bool) -> CloudFormation.Template {
+    CloudFormation.Template(
+      of: stack,
+      userData: userData.launches.map { asGzip ? userData.builder.documentForGzip(of: $0.userData) : $0.document },
+      asGzip: asGzip
+    )
+  }
+}
