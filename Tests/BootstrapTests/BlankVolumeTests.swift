@@ -66,6 +66,13 @@ struct BlankVolumeTests {
     #expect(try run("start", on: machine(["2 2,1 2,1"]), after: "rm /zookeeper").contains("would erase"))
   }
 
+  @Test func `a broker that another command has started meanwhile is no error`() throws {
+    let machine = try machine(["2 1,2 2,1"])
+    let start = "chattr -i /data/kafka-data; touch /data/kafka-data/recovery-point-offset-checkpoint"
+    try machine.replace("kafka-topics", by: "cat /partitions; \(start)")
+    #expect(try run("start", on: machine) == "started\n")
+  }
+
   @Test func `it does not trust one empty list of partitions`() throws {
     let machine = try machine(["none 1,2 1"])
     try machine.replace("kafka-topics", by: "if [ -e /asked ]; then cat /partitions; fi; touch /asked")

@@ -10,7 +10,7 @@ from .places import has_kafka_runtime, sh
 PROGRAMS = {
     "request": 'exec 3<> "/dev/tcp/127.0.0.1/$CONTROL_PORT"; echo "$*" >&3; read -r reply <&3; [ "$reply" = ok ]',
     "on-node": """exec unshare --mount --propagation private bash -ec \\
-  'mount --bind "$1/etc/kafka-node" /etc/kafka-node; shift; exec "$@"' on-node "$@" """,
+  'for path in /etc/kafka-node /run/kafka-node; do mkdir -p "$1$path" $path; mount --bind "$1$path" $path; done; shift; exec "$@"' on-node "$@" """,
     # The way into a node for the commands of Systems Manager, which finish even if cluster.sh is interrupted.
     "sudo": """[ ! -e /etc/kafka-node/node.env ] || exec "$@"
 exec setsid --wait flock --shared "$LAB/busy" on-node "$LAB/$INSTANCE" "${@/#\\/data/$LAB/$INSTANCE/data}" """,
@@ -31,7 +31,7 @@ case $1 in
   kill) exec request kill "$BROKER_ID" "$4" "$3" ;;
   restart) exec request restart "$BROKER_ID" "$2" ;;
   ps) [[ $2 != -q ]] || ls -d "/proc/$(cat "/etc/kafka-node/${4:6:-1}.pid")/root" 2> /dev/null; exit 0 ;;
-  inspect) [ -e "/proc/$(cat "/etc/kafka-node/$4.pid")/root" ] && echo true; exit ;;
+  inspect) [ -e "/proc/$(cat "/etc/kafka-node/${!#}.pid")/root" ] && echo true; exit ;;
   exec) shift; while [[ $1 = -* ]]; do shift; done ;;
   *) exit 0 ;;
 esac
