@@ -14,7 +14,8 @@ extension ClusterScript {
     var parts: [CommandFile] = [
       .head, .lock, .cli, .plan, .differences, .destructive, .account, .resources, .checks, .setAside,
     ]
-    parts += [.requirements, .rendered, .launch, .lostVolumes, .earlierVolumes, .beforeLaunch, .publicAddresses, .vpc]
+    parts += [.requirements, .runningState, .olderFiles]
+    parts += [.rendered, .launch, .lostVolumes, .earlierVolumes, .beforeLaunch, .publicAddresses, .vpc]
     parts += [.untagged, .deployment] + self.parts(of: cluster.launchMethod) + [.backupTags, .bundle, .dns, .health]
     parts += [.connect, .users, .status, .fullDisk, .logs, .stop, .shell] + (hasUI ? [.ui] : [])
     parts += cluster.forwardedListener == nil ? [.noTunnel] : [.tunnel, .tunnelSessions]

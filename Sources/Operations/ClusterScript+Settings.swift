@@ -36,6 +36,7 @@ extension ClusterScript {
       ("CLUSTER", cluster.name),
       ("STACK", cluster.stackName),
       ("CLUSTER_ID", cluster.explicitClusterID?.value ?? ""),
+      flag("SHIPPED_NAME", Cluster.shippedNames.contains(cluster.name)),
       ("PROFILE_ACCOUNT", cluster.account ?? ""),
       ("REGION", cluster.region ?? ""),
       ("VPC", network.vpc?.value ?? ""),

@@ -15,7 +15,7 @@ package enum ClusterScript {
 
   /// What the script must know about earlier renders.
   package typealias History = (
-    acceptedHashes: [AcceptedHash], predecessors: [String], earlierUserData: [String], mayBePasted: Bool
+    acceptedHashes: [AcceptedHash], predecessors: [String], earlierHashes: [String], mayBePasted: Bool
   )
 
   /// The contents of `cluster.sh`, as version `program` of this program writes it.
@@ -27,7 +27,7 @@ package enum ClusterScript {
       + (parts.contains(.topicChanges) ? topicSettings(of: cluster.release) : []) + [
         flag("PASTED", history.mayBePasted), ("ACCEPTED_HASHES", hashes),
         ("DEPLOYS_OVER", history.predecessors.joined(separator: "\n")),
-        ("EARLIER_USER_DATA", history.earlierUserData.joined(separator: " ")),
+        ("EARLIER_USER_DATA", history.earlierHashes.joined(separator: " ")),
       ]
     let header: String = """
       #!/bin/bash

@@ -40,11 +40,16 @@ package struct Rendering: Sendable {
     self.rollout = rollout
     previousFiles = resolved.state?.generatedFiles
     carryover = resolved.carryover
-    templateFile = TemplateFile(userData: userData, carryover: carryover)
+    let templateFile: TemplateFile = TemplateFile(userData: userData, carryover: carryover)
+    self.templateFile = templateFile
     lineage = Lineage(
       of: cluster,
-      documents: launches.map(\.document),
+      files: {
+        let template: [[UInt8]] = userData.cluster.delivers(.cloudformation) ? [templateFile.bytes] : []
+        return (userData.launches.map(\.document), [userData.launches[0].nodes[0].composeFile] + template)
+      },
       stage: rollout.order.stage,
+      abandonsUpgrade: rollout.order.abandonsUpgrade,
       after: resolved.state?.deployment
     )
     self.program = program

@@ -45,7 +45,7 @@ package struct Deployment: Sendable {
   /// Whether the profile had `kafka_cluster_id`.
   package private(set) var hasKafkaClusterID = false
   package var stage = StageRecord()
-  var lineage: Lineage = Lineage()
+  package internal(set) var lineage: Lineage = Lineage()
   /// The render manifest, which is reconstructed if kafka-cloud-init 0.1 or 0.2 wrote the directory.
   package private(set) var manifest = RenderManifest()
   /// The list of users and ACLs; empty if there is none.

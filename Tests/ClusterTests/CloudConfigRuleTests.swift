@@ -64,6 +64,11 @@ import Testing
     expect(profile(nodes: 1, "instance: {\(keys)}"), gives: .error("bad-policy"))
   }
 
+  @Test func `more policies than IAM allows for one role are rejected`() {
+    let names = (1...25).map { "p\($0), " }.joined()
+    expect(profile(nodes: 1, "instance: {policies: [\(names)«p26»]}"), gives: .error("bad-policy"))
+  }
+
   private func commands(_ list: String) -> String {
     let tool = "kafka-node tool kafka-topics"
     let expanded = list.replacing("CREATE", with: "\(tool) --create --topic").replacing(

@@ -292,7 +292,7 @@ extension ClusterScriptTests {
     )
     #expect(
       outcome.output == """
-        cluster.sh: the backup policy could not be set up. Fix this error, then run SELF launch: \
+        cluster.sh: the backup policy could not be set up, but all else is done. Fix this error, then run SELF launch: \
         An error occurred (AccessDeniedException): not authorized
         dlm create-lifecycle-policy
         "Interval": 7

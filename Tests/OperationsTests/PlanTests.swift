@@ -18,7 +18,7 @@ import Testing
       echo '1 i-1' > listed
       {
         echo "NODES=1 name=replace options=' \#(options)' scratch=$PWD"
-        cat '\#(Self.commands)'/Core/{head,plan,destructive,resources}.sh
+        cat '\#(Self.commands)'/Core/{head,plan,destructive,resources}.sh '\#(Self.commands)'/Checks/older-files.sh
         echo 'load_resources() { INSTANCES=$(cat listed) DATA_VOLUMES="" RESTORE_VOLUMES=""; }'
         echo 'aws() { echo "$*" >> calls; }; sleep() { :; }; check_unlisted_volumes() { :; }; load_resources'
         cat test

@@ -4,17 +4,17 @@ import Testing
 /// `cluster.sh` with a cluster that its files don't describe, or that somebody else has changed.
 extension ClusterScriptTests {
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `files deploy only over checked states, and a cluster is adopted only by its user-data`() throws {
+  func `files deploy only over checked states, and a cluster is adopted by its user-data or its hosts`() throws {
     let outcome = try runLaunched(
       """
       mv output/shop deployed
       draw --set release=8.1.0
-      failed cluster launch | cut -d . -f 2
+      failed cluster launch --yes | cut -d . -f 2
       cp deployed/launched-in output/shop
       failed cluster roll | grep -o 'requires.*checked'
       # The volumes of an earlier version have no tag.
       aws ec2 delete-tags --resources $(volumes) --tags Key=kafka-requires
-      failed cluster launch | grep -o 'was launched.*checked'
+      failed cluster launch | grep -o 'broker 1 requires.*checked'
       grep -cvE 'lock|delete-tags' lab/calls || true
       rm -r output/shop deployed/launched-in
       mv deployed output/shop
@@ -22,15 +22,22 @@ extension ClusterScriptTests {
       draw --set instance.type=m5.xlarge
       cluster launch --no-wait
       grep -c 'InstanceType m5.large → m5.xlarge' lab/said
+      job() { rm -r output && draw "$@" && failed cluster launch --no-wait | cut -d . -f 1,2; }
+      job --set 'nodes.host=k-{id}.shop.internal'
+      job --set 'nodes.zones=[ap-northeast-2b, ap-northeast-2c, ap-northeast-2a]'
+      job --set broker.log.retention.hours=300
       """
     )
     #expect(
       outcome.output == """
         sh: cannot verify that the cluster is yours
         requires release:8.3, but the rendered files have release:8.1, and render has not checked
-        was launched with release 8.3, but the rendered files have release 8.1.0, and render has not checked
+        broker 1 requires release:8.3, but the rendered files have release:8.1, and render has not checked
         0
         3
+        cluster.sh: cannot verify that the cluster is yours
+        cluster.sh: cannot verify that the cluster is yours
+        succeeded: cluster launch --no-wait
 
         """,
       "\(outcome.errors)"
@@ -38,10 +45,12 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `the files of a grown cluster start no new one, and a dry run of roll still lists the brokers`() throws {
+  func `the files of a grown cluster start no new one, and a refused dry run of roll lists the brokers and fails`()
+    throws
+  {
     let outcome = try run(
       """
-      roll_plan
+      failed roll_plan | cut -d ' ' -f 1-3
       rm -r output
       draw --set nodes.count=1
       draw
@@ -50,11 +59,15 @@ extension ClusterScriptTests {
       """,
       "grown"
     )
-    #expect(outcome.output == "1 replace\n2 replace\n3 replace\ncannot start a new one\n", "\(outcome.errors)")
+    #expect(
+      outcome.output == "1 replace\n2 replace\n3 replace\ncluster.sh: no cluster\ncannot start a new one\n",
+      "\(outcome.errors)"
+    )
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `the plan names each firewall rule, and SSH follows the operator's address`() throws {
+  func `the plan names each firewall rule, and SSH follows the operator's address unless Systems Manager works`() throws
+  {
     let outcome = try runLaunched(
       """
       group=$(aws ec2 describe-security-groups --group-names kafka-shop --query 'SecurityGroups[].GroupId' --output text)
@@ -62,13 +75,18 @@ extension ClusterScriptTests {
       curl() { echo $ADDRESS; }
       export -f curl
       render
+      rule authorize 22 203.0.113.9/32
+      touch lab/no-agent
       ADDRESS=198.51.100.1 cluster launch --no-wait
       rule revoke 9092 172.31.0.0/16
-      rule authorize 22 203.0.113.9/32
       : > lab/said
       ADDRESS=198.51.100.2 cluster launch --no-wait
       sed -n "s/ of the security group $group//p" lab/said | cut -d , -f 1
-      aws ec2 describe-security-groups --group-ids $group --output text | grep -oE '[0-9.]+/32' | sort
+      addresses() { aws ec2 describe-security-groups --group-ids $group --output text | grep -oE '[0-9.]+/32' | sort | xargs; }
+      addresses
+      rm lab/no-agent
+      ADDRESS=198.51.100.3 cluster launch --no-wait
+      addresses
       """
     )
     #expect(
@@ -76,10 +94,33 @@ extension ClusterScriptTests {
           OPEN port 9092 to 172.31.0.0/16.
           OPEN port 22 to 198.51.100.2/32
           Close port 22 to the earlier address 198.51.100.1/32.
-        198.51.100.2/32
+        198.51.100.2/32 203.0.113.9/32
         203.0.113.9/32
 
         """,
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `a DNS record is overwritten unasked only if it can have been an instance's`() throws {
+    let outcome = try runLaunched(
+      """
+      zone=$(aws route53 create-hosted-zone --name shop.internal --vpc VPCRegion=ap-northeast-2,VPCId=$VPC --caller-reference 1 \\
+        --hosted-zone-config PrivateZone=true --query HostedZone.Id --output text)
+      point() {
+        aws route53 change-resource-record-sets --hosted-zone-id $zone > /dev/null --change-batch \\
+          "Changes=[{Action=UPSERT,ResourceRecordSet={Name=kafka-1.shop.internal,Type=$1,TTL=60,ResourceRecords=[{Value=$2}]}}]"
+        failed cluster launch --no-wait | cut -d . -f 1,2
+      }
+      point A 10.99.0.5
+      point A 172.31.200.5
+      point A $(aws ec2 create-network-interface --subnet-id $(grep -oE 'subnet-\\w+' <<< "$SUBNETS" | sed -n 1p) \\
+        --query NetworkInterface.PrivateIpAddress --output text)
+      """
+    )
+    #expect(
+      outcome.output == "cluster.sh: cancelled\nsucceeded: cluster launch --no-wait\ncluster.sh: cancelled\n",
       "\(outcome.errors)"
     )
   }

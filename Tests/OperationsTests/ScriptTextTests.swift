@@ -37,7 +37,7 @@ import Testing
     #expect(help.status == 0 && help.output.contains("\n  status\n    Print one line for each broker"))
   }
 
-  @Test func `a script is settings and whole source files, and defines all that it uses`() throws {
+  @Test func `a script is settings and whole source files, defines all that it uses, and passes shellcheck`() throws {
     let outcome = try Scratch().shell(
       #"""
       set -e
@@ -57,6 +57,8 @@ import Testing
         --set kafka_cluster_id=KW5G_gHGGG2lmAZFYR_8Ww
       stage security "release: 8.3.0, nodes: {count: 3, $nodes}" --set security.plaintext=everybody
       python3 "$checkout/Tests/OperationsTests/check_scripts.py" */*/cluster.sh
+      # One of each way to deploy, since each takes several seconds.
+      shellcheck output/growth/cluster.sh prod/*/cluster.sh $(grep -l '^# ==> terraform.sh' */*/cluster.sh | sed -n 1p)
       """#
     )
     #expect(outcome.status == 0 && outcome.output.isEmpty, "\(outcome.output)\(outcome.errors)")

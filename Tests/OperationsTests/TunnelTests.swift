@@ -185,7 +185,7 @@ struct TunnelTests {
       DENIED_CALLS=$PWD/denied output/shop/cluster.sh tunnel 2>&1 | tail -n 1
       mkdir -p output/shop/secrets/client
       printf 'bootstrap.servers=kafka.internal:9094\\nsasl.password=p\\n' | tee output/shop/secrets/client/{kcat.conf,client.properties,ca.pem} > /dev/null
-      for _ in 1 2; do start_tunnel; stop_tunnel INT; rm said; done
+      for _ in 1 2; do DENIED_CALLS=$PWD/denied start_tunnel; stop_tunnel INT; rm said; done
       cd output/shop/secrets/client/tunnel
       cat kcat.conf; stat -c '%a %n' *
       """

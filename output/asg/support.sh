@@ -737,7 +737,8 @@ check_partitions() {
   local partitions others has_this="[0-9,]*\b$BROKER_ID\b"
   partitions=$(list_partitions)
   others=$(sed -En "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" <<< "$partitions" | list_replicas_except "${LOST-}")
-  [ -z "$others" ] || fail_as_blank "would erase the replicas on broker $others"
+  # The runner and `elect-leaders` can check at the same time. If one has started the broker, it is rightly in the ISR.
+  [ -z "$others" ] || has_data || fail_as_blank "would erase the replicas on broker $others"
 }
 
 # list_replicas_except BROKERS: reads partitions, and prints the brokers that have their replicas, except BROKERS and this one.

@@ -13,7 +13,9 @@
 #   resources.sh         Lists the cluster's instances, volumes and snapshots.
 #   checks.sh            Checks that instances can be terminated and launched.
 #   set-aside.sh         Sets data volumes aside, and takes snapshots.
-#   requirements.sh      Refuses files that do not fit the running cluster, and records which settings its data requires.
+#   requirements.sh      Records which settings the data requires.
+#   running-state.sh     Refuses files that do not fit the running cluster.
+#   older-files.sh       Asks before older files lose data or widen access.
 #   rendered.sh          Compares instances and launch templates with the rendered files.
 #   launch.sh            The command `launch`.
 #   lost-volumes.sh      Decides when a broker may get a blank volume.
@@ -82,6 +84,7 @@ VOTERS='1 2 3'
 CLUSTER='prod'
 STACK='kafka-prod'
 CLUSTER_ID=''
+SHIPPED_NAME='yes'
 PROFILE_ACCOUNT=''
 REGION='ap-northeast-2'
 VPC=''
@@ -286,8 +289,6 @@ scratch=$(mktemp -d "${TMPDIR:-/tmp}/kafka-cluster.XXXXXX")
 exec 8>&2
 # The functions that clean_up calls first.
 exit_hooks=''
-# Set once a command has printed its result, after which a failed check does not change its exit status.
-has_answered=''
 trap clean_up EXIT
 # Exit on Ctrl-C. Otherwise ssh's exit status 255 would look like an unreachable node.
 trap 'exit 130' HUP INT TERM
@@ -343,9 +344,8 @@ clean_up() {
   [ -z "$lock_owner" ] || (release_lock) || is_locked=yes
   if [ "$is_locked" ]; then echo "Could not release the lock. The next command on this machine will take it over." >&2; fi
   if [[ $status = 130 && $unfinished ]]; then echo "$unfinished" >&2; fi
-  if [ -e "$scratch/signed-out" ]; then has_answered='' && report_signed_out $status; fi
+  if [ -e "$scratch/signed-out" ]; then report_signed_out $status; fi
   if [ "$is_locked" ]; then rm -rf "${scratch:?}"/*; else remove_scratch; fi
-  if [ "$has_answered" ] && ((status != 130)); then exit 0; fi
 }
 
 # Moves the directory away first, because subshells of the killed jobs may still create files in it.
@@ -500,6 +500,7 @@ review_plan() {
   local listed option question line
   exit_if_signed_out
   listed=$(resource_ids)
+  plan_older_files
   if [ "${USE_SSH-}" ]; then plan_step "Reach the nodes over SSH if Systems Manager is denied, because USE_SSH is set."; fi
   if [ "$needs_approval" ] && ! grep -q '^--yes ' "$scratch/plan/questions"; then plan_question "Apply this plan?"; fi
   # Scripts read the brokers' actions from the standard output of `roll --dry-run`.
@@ -527,7 +528,7 @@ pause_on_terminal() {
 
 # Starts a second plan, for changes that can be computed only after the first has been applied. The approved actions stay allowed.
 reopen_plan() {
-  rm "$scratch/plan/approved"
+  rm -f "$scratch/plan/approved" "$scratch/plan/risky"
   refusal_outcome='only the first plan was applied'
   : > "$scratch/plan/sentences"
   : > "$scratch/plan/questions"
@@ -587,6 +588,9 @@ flatten() {
     if (text !~ /^([][{}]*|null)$/) print paths[depth] "\t" text
   }'
 }
+
+# Prints "NAME<TAB>VALUE" for the broker's image and KAFKA_ variables in the compose file on standard input.
+broker_settings() { flatten | sed -nE 's/^services\.broker\.(environment\.KAFKA_|(image))/\2/p'; }
 
 # list_changes OLD NEW: compares two documents, and prints "PATH OLD → NEW; ...". A plan ends up in logs, so values that could be secret are
 # left out: user-data, blocks of text, and all that a compose file has besides images and Kafka's ordinary settings.
@@ -763,7 +767,7 @@ execute_change_set() {
 }
 
 # Deletes the change set that this command has created.
-delete_change_set() { aws cloudformation delete-change-set --change-set-name "$change_set" --stack-name "$STACK"; }
+delete_change_set() { aws cloudformation delete-change-set --change-set-name "$1" --stack-name "$STACK"; }
 
 unprotect_stack() {
   require_planned unprotect "$STACK"
@@ -788,10 +792,10 @@ delete_dns_records() {
   if [[ $records = *DELETE* ]]; then aws route53 change-resource-record-sets --hosted-zone-id "$1" --change-batch "$records" > /dev/null; fi
 }
 
-# apply_terraform_plan DESTROYED_ADDRESSES: applies the saved Terraform plan.
+# apply_terraform_plan PLAN_FILE DESTROYED_ADDRESSES
 apply_terraform_plan() {
-  if [ "$1" ]; then require_planned delete "$1"; fi
-  TF_CLI_ARGS_apply='' terraform -chdir=terraform apply -input=false "$saved_plan"
+  if [ "$2" ]; then require_planned delete "$2"; fi
+  TF_CLI_ARGS_apply='' terraform -chdir=terraform apply -input=false "$1"
 }
 
 # Terraform forgets these addresses. The resources stay in AWS.
@@ -857,13 +861,14 @@ load_cluster() {
   if [ -z "$VPC$(nodes subnet subnet!=-)" ]; then VPC=$(instances vpc vpc!=None | first); fi
 }
 
-# Without a terminal, the user-data must show that the cluster is ours. That is not enough for --yes, or to delete or restore it.
+# Without a terminal, the user-data or the host names must show that the cluster is ours.
+# That is not enough for --yes, or to delete or restore it.
 confirm_ownership() {
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
   if is_dry_run; then return; fi
   if [ -t 0 ] && ! has_option --yes; then
     plan_question "Is it your cluster?" none
-  elif has_option --yes || [[ $name = delete || $name = restore ]] || ! runs_own_user_data; then
+  elif has_option --yes || [[ $name = delete || $name = restore ]] || ! { runs_own_user_data || has_own_hosts; }; then
     fail "cannot verify that the cluster is yours. If it is, run: printf '$ACCOUNT $REGION\\nup $BROKERS\\n' > ${self%/*}/launched-in"
   fi
 }
@@ -878,6 +883,23 @@ runs_own_user_data() {
     if [[ $known = *"$hash"* ]]; then return; fi
   done
   return 1
+}
+
+# Whether each broker has the profile's host name and zone. Everybody who tries a shipped profile has the same ones.
+has_own_hosts() {
+  local table=instances broker id zone host text
+  if [ -z "$(instances id broker!=None)" ]; then table=volumes; fi
+  [[ -z $SHIPPED_NAME && $($table id broker!=None) ]] || return
+  while read -r -u 3 broker id zone; do
+    host=$(node "$broker" host)
+    [[ $host && $(nodes broker "broker=$broker" "zone=$zone -") ]] || return
+    if [ $table = instances ]; then
+      text=$(user_data "$id") || exit
+    else
+      text=$(aws ec2 describe-volumes --volume-ids "$id" --query "Volumes[].[$(tag_query Name)]") || exit
+    fi
+    tr -cs 'A-Za-z0-9.-' '\n' <<< "$text" | grep -xF -e "$host" > /dev/null || return
+  done 3<<< "$($table broker,id,zone broker!=None)"
 }
 
 # Treats resources without a cluster ID as part of this cluster. `apply` tags them once all checks have passed.
@@ -1257,51 +1279,8 @@ tag_specification() { echo "[{\"ResourceType\": \"$1\", \"Tags\": [$(printf '{"K
 now() { date -u +%Y-%m-%dT%H:%M:%S; }
 
 # ==> requirements.sh <==
-# Refuses files that do not fit the running cluster, and records which settings its data requires.
+# Records which settings the data requires.
 # The tag kafka-requires records on each data volume which settings its data requires. Snapshots copy the tag, and `restore` compares it.
-
-# Exits unless the cluster is in the state of the rendered files (REQUIRES), or in one that `render` has checked them against (DEPLOYS_OVER).
-check_running_state() {
-  local state ids
-  [[ -z $NEEDS_DATA || $DATA_VOLUMES$INSTANCES ]] || fail "these files continue a cluster that has grown or is migrating, and cannot start" \
-    "a new one. To get its data back, run $self restore. For a new cluster, remove this directory and render again."
-  for state in $(volumes requires "broker=$BROKERS" requires!=None | sort -u); do
-    if is_deployable_over "$state"; then continue; fi
-    ids=$(volumes id "requires=$state" | xargs)
-    log "If you have changed the brokers without this script, and these files describe them, remove the outdated tag:" \
-      "aws ec2 delete-tags --region $REGION --tags Key=kafka-requires --resources $ids"
-    refuse_files "$state" "the data on $ids $(describe_mismatch "$state")"
-  done
-  [ "$(volumes id "broker=$BROKERS" requires!=None)" ] || check_launched_release
-}
-
-is_deployable_over() {
-  local pattern
-  # shellcheck disable=SC2053  # A field is * where an earlier version of this program did not record it.
-  while read -r pattern; do if [[ $1 = $pattern ]]; then return; fi; done <<< "$REQUIRES"$'\n'"$DEPLOYS_OVER"
-  return 1
-}
-
-# Volumes have no tag until this script deploys. An instance's user-data then shows a release that has written to the data.
-check_launched_release() {
-  local instance release rendered
-  instance=$(instances launched,id | sort | tail -n 1)
-  if [ -z "$instance" ]; then return; fi
-  release=$(user_data "${instance#* }" | image_releases | newest_release)
-  rendered=$({ echo "${RELEASE%.*}" && cat broker-*/docker-compose.yml | image_releases; } | newest_release)
-  [[ $(newest_release <<< "$release"$'\n'"$rendered") = "$rendered" || $DEPLOYS_OVER = *"release:$release/"* ]] ||
-    refuse_files none "${instance#* } was launched with release $release, but the rendered files have release $RELEASE"
-}
-
-image_releases() { sed -nE 's,^ *image: .*/cp-(kafka|server|enterprise-kafka):([0-9]+\.[0-9]+)\..*,\2,p'; }
-newest_release() { sort -t . -k 1,1n -k 2,2n | tail -n 1; }
-
-# refuse_files STATE DIFFERENCE
-refuse_files() {
-  print_fitting_commit "$1"
-  fail "$2, and render has not checked that change. Nothing was changed. Get the output directory that was last deployed, from git or" \
-    "from the person who deployed it. If the profile has draft: true, delete that line. Then render over that directory."
-}
 
 # Prints the volumes whose tag is out of date. Until `roll` starts a stage, only a broker that is replaced leaves the previous files.
 unrecorded_volumes() {
@@ -1328,6 +1307,292 @@ has_recorded_requirements() {
   [ "$(unrecorded_volumes)" ] || return 0
   record_requirements || exit
   unmet "these data volumes lack the tag kafka-requires=$REQUIRES: $(unrecorded_volumes)"
+}
+
+# ==> running-state.sh <==
+# Refuses files that do not fit the running cluster.
+# Exits unless the cluster is in the state of the rendered files (REQUIRES), or in one that `render` has checked them against (DEPLOYS_OVER).
+# The tag kafka-requires is set before a roll restarts the first broker, and misses changes by hand. So if it does not fit, the nodes decide.
+check_running_state() {
+  local tags tag
+  [[ -z $NEEDS_DATA || $DATA_VOLUMES$INSTANCES ]] || fail "these files continue a cluster that has grown or is migrating, and cannot start" \
+    "a new one. To get its data back, run $self restore. For a new cluster, remove this directory and render again."
+  tags=$(volumes requires "broker=$BROKERS" requires!=None | sort -u)
+  for tag in ${tags:-None}; do
+    is_deployable_over "$tag" || check_nodes "$tag"
+  done
+}
+
+is_deployable_over() {
+  local pattern
+  # shellcheck disable=SC2053  # A field is * where an earlier version of this program did not record it.
+  while read -r pattern; do if [[ $1 = $pattern ]]; then return; fi; done <<< "$REQUIRES"$'\n'"$DEPLOYS_OVER"
+  return 1
+}
+
+# check_nodes TAG: TAG is None if the volumes have none.
+check_nodes() {
+  local broker instance file is_answered=''
+  while read -r -u 3 broker instance; do
+    if [ "$instance" ] && file=$(time_limit=$(at_most 30) call_node "$instance" print_running_compose_file 2> /dev/null) && [ "$file" ]; then
+      is_answered=yes
+      check_state "$(node_state "$broker" "$1" "$file")" "broker $broker"
+    fi
+  done 3<<< "$(instances broker,id "broker=$BROKERS" state=running)"
+  if [ "$is_answered" ]; then return; fi
+  if [ "$1" = None ]; then check_launched_state; else check_state "$1" "the data on $(volumes id "requires=$1" | xargs)"; fi
+}
+
+# Checks the user-data of the newest instance. A restart may have upgraded its broker since, so only a later release is certain.
+check_launched_state() {
+  local broker instance file state release
+  read -r _ broker instance <<< "$(instances launched,broker,id "broker=$BROKERS" | sort | tail -n 1)"
+  if [ -z "$instance" ]; then return; fi
+  file=$(user_data "$instance" | embedded_compose_file "$broker") || exit
+  if [ -z "$file" ]; then return; fi
+  state=$(node_state "$broker" None "$file")
+  if is_deployable_over "$state"; then return; fi
+  release=$(state_field release "$state")
+  is_earlier_or_same_release "$release" "${RELEASE%.*}" || refuse_files "$state" "the user-data of $instance"
+  plan_step "No node responds, and the user-data of $instance $(describe_mismatch "$state"). render has not checked that change."
+  plan_question "Have the brokers been changed to fit the rendered files?"
+}
+
+is_earlier_or_same_release() { [ "$(printf '%s\n' "$1" "$2" | sort -t . -k 1,1n -k 2,2n | tail -n 1)" = "$2" ]; }
+
+# check_state STATE SUBJECT
+check_state() {
+  local old new
+  if is_deployable_over "$1"; then return; fi
+  old=$(state_field security "$1")
+  new=$(state_field security "$REQUIRES")
+  is_deployable_over "${1/security:$old/security:$new}" || refuse_files "$1" "$2"
+  # The stages exist so that old and new brokers can talk to each other, which they need not if none runs.
+  if ! is_kafka_stopped; then
+    log "To change the security of all nodes at once, first stop Kafka on each: $self shell BROKER sudo kafka-node stop"
+    refuse_files "$1" "$2"
+  fi
+  plan_step "Kafka is stopped on every node, so its security changes all at once: $old → $new."
+}
+
+is_kafka_stopped() {
+  local instance
+  if [ -e "$scratch/kafka-stopped" ]; then return; fi
+  for instance in $(instances id state!=stopped); do
+    time_limit=$(at_most 30) call_node "$instance" is_broker_stopped &> /dev/null || return
+  done
+  : > "$scratch/kafka-stopped"
+}
+
+# refuse_files STATE SUBJECT
+refuse_files() {
+  local advice="Get the output directory that was last deployed, from git or from the person who deployed it. If the profile has draft: true,"
+  advice+=" delete that line. Then render over that directory. If it is lost, see \"The output directory is lost\" in docs/recover.md."
+  print_fitting_commit "$1"
+  fail "$2 $(describe_mismatch "$1"), and render has not checked that change. Nothing was changed. $advice"
+}
+
+# state_field NAME STATE
+state_field() { tr / '\n' <<< "$2" | sed -n "s/^$1://p"; }
+
+# node_state BROKER TAG COMPOSE_FILE: prints the node's state in the form of REQUIRES.
+node_state() {
+  local running rendered field value state=''
+  running=$(read_state <<< "$3")
+  rendered=$(read_state < "broker-$1/docker-compose.yml")
+  for field in release protocol metadata security quorum; do
+    value=$(state_field $field "$running")
+    # A compose file shows less than the profile, such as no release for an image of the user's own.
+    if [ "$value" = "$(state_field $field "$rendered")" ]; then value=$(state_field $field "$REQUIRES"); fi
+    # The only static quorum that can become dynamic is a single broker's.
+    if [[ $field = quorum && -z $value ]]; then value=$1; fi
+    if [ "$2" != None ] && is_decided_by_tag $field "$1" "$2" "$3"; then value=$(state_field $field "$2"); fi
+    state+=${value:+/$field:$value}
+  done
+  echo "${state#/}"
+}
+
+# is_decided_by_tag FIELD BROKER TAG COMPOSE_FILE: a migration or a growth changes the data before it changes the compose files. Only a
+# ZooKeeper ensemble is changed by hand.
+is_decided_by_tag() {
+  case $1 in
+    metadata) ;;
+    quorum) [[ $3 != */metadata:zookeeper/* || $(quorum <<< "$4") != "$(quorum < "broker-$2/docker-compose.yml")" ]] ;;
+    *) return 1 ;;
+  esac
+}
+
+# Prints what the compose file on standard input shows of the fields that Cluster+Requirements.swift defines.
+read_state() {
+  broker_settings | awk -F '\t' '{ setting[$1] = $2 }
+    END {
+      if (match(setting["image"], /:[0-9]+\.[0-9]+\./)) release = substr(setting["image"], RSTART + 1, RLENGTH - 2)
+      # Releases 5, 6 and 7 contain Kafka 2.x, 2.(x + 6) and 3.x.
+      split(release, number, ".")
+      own = (number[1] < 7 ? 2 : 3) "." (number[2] + (number[1] == 6 ? 6 : 0))
+      if (match(setting["INTER_BROKER_PROTOCOL_VERSION"], /^[0-9]+\.[0-9]+/)) protocol = substr(setting["INTER_BROKER_PROTOCOL_VERSION"], 1, RLENGTH)
+      metadata = !("PROCESS_ROLES" in setting) ? "zookeeper" : setting["PROCESS_ROLES"] == "broker" ? "kraft-isolated" : "kraft-combined"
+      if (setting["SSL_KEYSTORE_LOCATION"] !~ /^\/etc\/kafka\/secrets/) security = "off"
+      else if (setting["SUPER_USERS"] !~ /ANONYMOUS/) security = "on"
+      else if (index("," setting["LISTENER_SECURITY_PROTOCOL_MAP"], "," setting["INTER_BROKER_LISTENER_NAME"] ":SSL")) security = "plaintext-clients"
+      else security = "plaintext-everybody"
+      printf "release:%s/protocol:%s/metadata:%s/security:%s", release, (protocol == own ? "" : protocol), metadata, security
+      print "/quorum:" ("CONTROLLER_QUORUM_BOOTSTRAP_SERVERS" in setting ? "dynamic" : "")
+    }'
+}
+
+# ==> older-files.sh <==
+# Asks before older files lose data or widen access.
+# plan_risk SENTENCE...: like plan_step, for a consequence that can lose data or widen access.
+plan_risk() {
+  plan_step "$@"
+  mark_plan_risky
+}
+
+mark_plan_risky() { if [ "$INSTANCES" ]; then : > "$scratch/plan/risky"; fi; }
+
+# plan_risks SENTENCES: one on each line.
+plan_risks() {
+  local sentence
+  while read -r sentence; do
+    if [ "$sentence" ]; then plan_risk "$sentence"; fi
+  done <<< "$1"
+}
+
+# Whoever rendered over the deployed files has seen the change in render's warnings. Other files may undo a change that nobody here has seen.
+plan_older_files() {
+  if [ ! -e "$scratch/plan/risky" ] || are_files_current; then return; fi
+  plan_step "These files are neither the deployed ones nor rendered over them, so they may undo somebody else's change. Did you run git pull?"
+  plan_question "The plan can lose data or widen access. Apply it from these files?"
+}
+
+# was_rendered_here HASH: Lineage.swift lists the hashes of the files that this directory held before.
+was_rendered_here() { [[ " $EARLIER_USER_DATA " = *" $1 "* ]]; }
+
+are_files_current() {
+  local broker=${BROKERS%% *} hash
+  is_user_data_descended "$broker" || return
+  if [ "${deployed_template-}" ]; then
+    hash=$(hash_text <<< "$deployed_template")
+    [ "$hash" = "$(hash_text < cloudformation.yaml)" ] || was_rendered_here "$hash" || return
+  fi
+  # plan_compose_changes has saved the file that runs, which somebody may have installed by hand.
+  if [ -s "$scratch/compose-$broker" ]; then
+    hash=$(hash_text < "$scratch/compose-$broker")
+    is_accepted "$broker" docker-compose.yml "$hash" || was_rendered_here "$hash"
+  fi
+}
+
+# is_user_data_descended BROKER: whether its launch template has the rendered user-data, or user-data that this was rendered over.
+is_user_data_descended() {
+  local template version own deployed versions data
+  own=$(hash_user_data < "$(node "$1" directory)/user-data.yaml")
+  deployed=$(deployed_user_data "$1" | hash_user_data) || exit
+  if [ "$deployed" = "$own" ]; then return; fi
+  was_rendered_here "$deployed" || return
+  if was_rendered_here "$own"; then return; fi
+  # The files look like the next step. But if an earlier version has them, somebody has deployed them and gone back since.
+  read -r template version <<< "$(next_template "$1")"
+  versions=$(describe_template "$template" '' 'LaunchTemplateData.[UserData]') || exit
+  for data in $versions; do
+    [ "$(decode_user_data <<< "$data" | hash_user_data)" != "$own" ] || return
+  done
+}
+
+# deployed_user_data BROKER: prints what its next instance would get, or nothing if it has no launch template.
+deployed_user_data() {
+  local row
+  row=$(next_template "$1") || exit
+  if [ "$row" ]; then describe_template $row 'LaunchTemplateData.[UserData]' | decode_user_data; fi
+}
+
+# Plans the consequences of new launch templates, which any replacement instance would have.
+plan_deployment_risks() {
+  local broker=${BROKERS%% *} data acls
+  if [ -z "$INSTANCES" ] || is_approved; then return; fi
+  data=$(deployed_user_data "$broker") || exit
+  if [ "$(hash_user_data <<< "$data")" = "$(hash_user_data < "$(node "$broker" directory)/user-data.yaml")" ]; then return; fi
+  plan_broker_risks "$broker" "$(embedded_compose_file "$broker" <<< "$data")"
+  # The list may be in the bundle.
+  acls=$(embedded_file acls <<< "$data")
+  if [ "$acls" ]; then plan_acl_risks "$acls"; else plan_node_acl_risks "$(instances id state=running | first)"; fi
+}
+
+# plan_node_acl_risks INSTANCE
+plan_node_acl_risks() {
+  if [[ $1 && -e acls ]]; then plan_acl_risks "$(time_limit=$(at_most 30) call_node "$1" cat /etc/kafka-node/acls 2> /dev/null)"; fi
+}
+
+# plan_acl_risks OLD_LIST: a cluster without a list has no ACLs, so any list narrows access.
+plan_acl_risks() {
+  local users
+  if [[ -z $1 || ! -e acls ]]; then return; fi
+  users=$(tr -d '\r' < acls | awk 'NR == FNR {old[$0]; next} !($0 in old) && /^(user|--allow-principal) / {print $2}' <(echo "$1") - |
+    sed -E 's/^User:(CN=)?//' | sort -u | paste -sd ' ' -)
+  if [ "$users" ]; then plan_risk "These users GET ACCESS that they do not have now: $users."; fi
+}
+
+# plan_broker_risks BROKER OLD_COMPOSE_FILE: the defaults and their precedence are from the Kafka documentation, "Broker Configs".
+plan_broker_risks() {
+  local old
+  old=$(broker_settings <<< "$2")
+  if [ -z "$old" ]; then return; fi
+  plan_risks "$(broker_settings < "broker-$1/docker-compose.yml" | awk -F '\t' '
+    function value(settings, name, default_value) { return name in settings ? settings[name] : default_value }
+    function limit(amount) { return amount < 0 ? UNLIMITED : amount }
+    function retention(settings) {
+      if ("LOG_RETENTION_MS" in settings) return limit(settings["LOG_RETENTION_MS"] / 60000)
+      return limit(value(settings, "LOG_RETENTION_MINUTES", value(settings, "LOG_RETENTION_HOURS", 168) * 60) + 0)
+    }
+    function duration(minutes) {
+      if (minutes == UNLIMITED) return "an unlimited time"
+      unit = minutes % 1440 == 0 ? 1440 : minutes % 60 == 0 ? 60 : 1
+      return minutes / unit (unit == 1440 ? " day" : unit == 60 ? " hour" : " minute") (minutes == unit ? "" : "s")
+    }
+    function has_policy(settings, name) { return value(settings, "LOG_CLEANUP_POLICY", "delete") ~ name }
+    function admits_anybody(settings) {
+      if (!("AUTHORIZER_CLASS_NAME" in settings)) return 1
+      return value(settings, "SUPER_USERS") ~ /ANONYMOUS/ || value(settings, "ALLOW_EVERYONE_IF_NO_ACL_FOUND") == "true"
+    }
+    function is_lower(name, default_value) {
+      before = limit(value(old, name, default_value) + 0); after = limit(value(new, name, default_value) + 0)
+      return after < before
+    }
+    function is_turned_on(name, default_value) { return value(old, name, default_value) != "true" && value(new, name, default_value) == "true" }
+    function deletes(what) { print "Kafka will DELETE " what ", in every topic that does not override this." }
+    NR == FNR { old[$1] = $2; next }
+    { new[$1] = $2 }
+    END {
+      UNLIMITED = 2 ^ 63
+      if (has_policy(new, "delete") && !has_policy(old, "delete")) deletes("old records, where it now keeps the latest record of each key")
+      if (has_policy(new, "compact") && !has_policy(old, "compact")) deletes("all but the latest record of each key")
+      if (has_policy(new, "delete") && retention(new) < retention(old))
+        deletes("records older than " duration(retention(new)) ", which it now keeps for " duration(retention(old)))
+      if (has_policy(new, "delete") && is_lower("LOG_RETENTION_BYTES", -1))
+        deletes("the oldest records of a partition that is larger than " new["LOG_RETENTION_BYTES"] " bytes")
+      if (is_lower("OFFSETS_RETENTION_MINUTES", 10080))
+        print "Kafka will DELETE the offsets of an idle consumer group after " duration(after) " instead of " duration(before) "."
+      if (is_lower("MIN_INSYNC_REPLICAS", 1)) print "A failure can LOSE more records: a write will need " after " instead of " before " replicas."
+      if (is_lower("DEFAULT_REPLICATION_FACTOR", 1)) print "A failure can LOSE more records: a new topic gets " after " instead of " before " replicas."
+      if (is_turned_on("UNCLEAN_LEADER_ELECTION_ENABLE", "false")) print "A replica that is not in sync can become the leader, and LOSE records."
+      if (is_turned_on("DELETE_TOPIC_ENABLE", "true")) print "Clients will be able to DELETE topics."
+      if (admits_anybody(new) && !admits_anybody(old)) print "Clients GET ACCESS without an ACL."
+      for (i = split(value(new, "SUPER_USERS"), users, ";"); i && !admits_anybody(old); i--)
+        if (!index(";" value(old, "SUPER_USERS") ";", ";" users[i] ";")) print users[i] " GETS ACCESS to everything, as a super user."
+    }' <(echo "$old") -)"
+}
+
+# plan_backup_days OLD_DAYS
+plan_backup_days() {
+  if [[ $1 && $BACKUP_DAYS ]] && (($1 > BACKUP_DAYS)); then plan_risk "DELETE backups after $BACKUP_DAYS days instead of $1."; fi
+}
+
+# plan_policy_risks ATTACHED: ATTACHED is a text with the ARNs of the managed policies that the nodes have.
+plan_policy_risks() {
+  local arn
+  for arn in $POLICIES; do
+    grep -oE 'arn:[A-Za-z0-9:/+=.@_-]+' <<< "$1" | grep -xF -e "$arn" > /dev/null || plan_risk "The nodes GET ACCESS to AWS through the policy $arn."
+  done
 }
 
 # ==> rendered.sh <==
@@ -1443,11 +1708,11 @@ next_template() {
   describe_group "$group" "$GROUP_TEMPLATE.[LaunchTemplateId, Version]" | sed -n 's/None$/$Default/; /^lt-/p'
 }
 
-# describe_template TEMPLATE VERSION QUERY [OPTION...]: prints nothing if the launch template does not exist.
+# describe_template TEMPLATE VERSION QUERY [OPTION...]: an empty VERSION means all. Prints nothing if the launch template does not exist.
 describe_template() {
   local selector=name
   if [[ $1 =~ ^lt-[0-9a-f]+$ ]]; then selector=id; fi
-  or_empty 'NotFound|does not exist' aws ec2 describe-launch-template-versions --launch-template-$selector "$1" --versions "$2" \
+  or_empty 'NotFound|does not exist' aws ec2 describe-launch-template-versions --launch-template-$selector "$1" ${2:+--versions "$2"} \
     --query "LaunchTemplateVersions[].$3" "${@:4}"
 }
 
@@ -1483,7 +1748,12 @@ kafka_files() {
 }
 
 # Hashes what all forms of one user-data have in common. Lineage.swift computes the same.
-hash_user_data() { kafka_files 2 | openssl sha256 -r | cut -c -8; }
+hash_user_data() { kafka_files 2 | hash_text; }
+hash_text() { tr -d '\r' | openssl sha256 -r | cut -c -8; }
+
+# embedded_file NAME: prints that file of /etc/kafka-node from the user-data on standard input.
+embedded_file() { tr -d '\r' | awk -v path="^/etc/kafka-node/($1)$" '/^[^ ]/ { is_shown = $3 ~ path } is_shown && sub(/^    /, "")'; }
+embedded_compose_file() { embedded_file "docker-compose.yml|broker-$1.yml"; }
 
 # ==> launch.sh <==
 # The command `launch`.
@@ -1525,6 +1795,7 @@ run_launch() {
   wait_healthy
   wait_for_users
   verify_brokers "$missing"
+  check_backup_policy
   echo "All brokers are up. To send a test record, run: $self connect"
   if [ "$TUNNEL_PORT" ]; then log "To connect from this machine, run: $self tunnel"; fi
 }
@@ -1955,6 +2226,7 @@ plan_deployment() {
   check_ca_exists
   plan_ca
   plan_deploy
+  plan_deployment_risks
   plan_backup_tags
   plan_requirements
   plan_restore_tag_removal
@@ -2167,6 +2439,7 @@ plan_security_group() {
   security_group=${security_group:-$(find_security_group)} missing_rules=''
   if [ "$security_group" ]; then rules=$(list_rules); else plan_step "Create the security group kafka-$CLUSTER."; fi
   while read -r kind ports; do
+    if [ "$kind" = here ] && ! needs_ssh; then continue; fi
     sources=$(rule_sources "$kind" "$(select_rows 'port source' source "port=$ports" source!=nodes <<< "$rules")")
     if [ "$kind" = here ]; then own_address=$sources; fi
     for source in $sources; do
@@ -2176,9 +2449,18 @@ plan_security_group() {
 checkip.amazonaws.com reports as the address of this machine}."
       for port in $missing; do missing_rules+="$port $source ${own_address:+cluster.sh}"$'\n'; done
       if [ "$security_group" ]; then pause=20; fi
+      if [[ $security_group && $kind != nodes && $kind != here ]]; then mark_plan_risky; fi
     done
   done <<< "$RULES"
   plan_ssh_removal "$rules" "$own_address"
+}
+
+# Whether this script must reach the nodes over SSH. If AWS denies Systems Manager, that needs the user's consent (see run_ssh).
+needs_ssh() {
+  local running
+  running=$(instances id state=running | xargs)
+  if [ -z "$running" ]; then return; fi
+  ! has_agent $running && [[ ! -s $scratch/${running%% *}.denied || ${USE_SSH-} ]]
 }
 
 # Prints "PORT SOURCE DESCRIPTION" for each rule of one TCP port.
@@ -2203,11 +2485,10 @@ rule_sources() {
   esac
 }
 
-# plan_ssh_removal RULES OWN_ADDRESS: this script's rules have the description cluster.sh. Earlier versions of it gave them none.
+# plan_ssh_removal RULES OWN_ADDRESS: only a rule with the description cluster.sh is this script's.
 plan_ssh_removal() {
-  local source description=cluster.sh
-  if [[ $2 && $1 != *' cluster.sh'* ]]; then description=None; fi
-  for source in $(select_rows 'port source description' source port=22 "description=$description" "source!=$2 $RULES" <<< "$1"); do
+  local source
+  for source in $(awk 'NF == 3' <<< "$1" | select_rows 'port source description' source port=22 description=cluster.sh "source!=$2 $RULES"); do
     [[ $source != */32 ]] || plan_action revoke "$source" "Close port 22 of the security group $security_group to the earlier address $source."
   done
 }
@@ -2277,6 +2558,8 @@ plan_roles() {
     if has_role "$role"; then
       deployed=$(boot_policy "$role")
       plan_change "Set the policy of the IAM role and instance profile $role to $policy" "$deployed" "$(print_policy "$policy")"
+      deployed=${POLICIES:+$(aws iam list-attached-role-policies --role-name "$role" --query 'AttachedPolicies[].[PolicyArn]')}
+      plan_policy_risks "$deployed"
     else
       plan_step "Create the IAM role and instance profile $role, with the policy $policy."
     fi
@@ -2634,6 +2917,7 @@ plan_backup() {
   if policy=$(find_backup_policy 2> /dev/null | grep .) && deployed=$(aws dlm get-lifecycle-policy --policy-id "$policy" --output json \
     --query 'Policy.{State: State, Days: PolicyDetails.Schedules[0].RetainRule.Interval}' 2> /dev/null); then
     plan_change "Set the backup policy $policy to the profile's schedule" "$deployed" $'State: ENABLED\nDays: '"$BACKUP_DAYS"
+    plan_backup_days "$(sed -n 's/.*"Days": \([0-9][0-9]*\).*/\1/p' <<< "$deployed")"
   else
     plan_step "Create or update the backup policy in Data Lifecycle Manager, and the role $BACKUP_ROLE if it is missing."
   fi
@@ -2715,7 +2999,13 @@ plan_backup_tags() {
     plan_step "Tag $outdated for daily backups."
   else
     plan_action untag "$outdated" "Stop the daily backups of $outdated, because the profile no longer has \`backup\`. Existing snapshots are kept."
+    mark_plan_risky
   fi
+}
+
+# Reports the error that make_backup has postponed. A command calls this before it reports success.
+check_backup_policy() {
+  [ -z "$backup_error" ] || fail "the backup policy could not be set up, but all else is done. Fix this error, then run $self launch: $backup_error"
 }
 
 update_backup_tags() {
@@ -2791,8 +3081,35 @@ plan_dns() {
     host=$(node "$broker" host)
     old=$(dns_record "$host")
     new=$(instances address "broker=$broker" "broker!=$1" | first)
-    [[ $new && $new = "$old" ]] || plan_action overwrite "$host" "Set the DNS record $host: ${old:-none} → ${new:-the address of the new instance}."
+    if [[ $new && $new = "$old" ]]; then continue; fi
+    plan_action overwrite "$host" "Set the DNS record $host: ${old:-none} → ${new:-the address of the new instance}."
+    if [ "$old" ] && ! is_own_address "$old"; then
+      plan_step "$host does not point to this cluster. Whoever uses $old by that name will connect to broker $broker instead."
+      plan_question "Overwrite the DNS record $host?"
+    fi
   done
+}
+
+# is_own_address ADDRESS: whether an instance of the cluster has it, or may have had it. EC2 forgets the address of a terminated instance,
+# so that is any unused address of the VPC, if the cluster has been launched.
+is_own_address() {
+  local blocks users
+  if [ "$(instances id "address=$1")" ]; then return; fi
+  [[ $1 != *' '* && ($DATA_VOLUMES$INSTANCES || -e launched-in) ]] || return
+  blocks=$(vpc_cidr_blocks "$dns_vpc") || exit
+  is_in_blocks "$1" "$blocks" || return
+  # dns_record has looked for instances, but not for load balancers, databases and endpoints.
+  users=$(aws ec2 describe-network-interfaces --filters "Name=private-ip-address,Values=$1" "Name=vpc-id,Values=$dns_vpc" \
+    --query "NetworkInterfaces[?!(Attachment.InstanceId) && !(TagSet[?Key=='kafka-cluster' && Value=='$CLUSTER'])].[NetworkInterfaceId]") || exit
+  [ -z "$users" ]
+}
+
+# is_in_blocks ADDRESS CIDR_BLOCKS
+is_in_blocks() {
+  printf '%s\n' "$1" $2 | awk -F '[./]' '{ number = (($1 * 256 + $2) * 256 + $3) * 256 + $4 }
+    NR == 1 { address = number }
+    NR > 1 && number <= address && address < number + 2 ^ (32 - $5) { is_inside = 1 }
+    END { exit !is_inside }'
 }
 
 # Sets `dns_vpc` to the brokers' VPC, and `dns_zone` to its private hosted zone for their domain, if there is one.
@@ -2842,7 +3159,7 @@ write_record() {
 dns_record() {
   local old other
   old=$(aws route53 list-resource-record-sets --hosted-zone-id "$dns_zone" \
-    --query "ResourceRecordSets[?Name=='$1.' && Type=='A'].not_null(ResourceRecords[].Value, [AliasTarget.DNSName])[]" | xargs) || exit
+    --query "ResourceRecordSets[?Name=='$1.' && contains(['A', 'CNAME'], Type)].not_null(ResourceRecords[].Value, [AliasTarget.DNSName])[]" | xargs) || exit
   [[ $old != *[a-z]* ]] || fail "$1 is an alias of $old. Choose different host names in the profile."
   if [ "$old" ] && [ -z "$(instances id "address=$old")" ]; then
     other=$(aws ec2 describe-instances --filters "Name=private-ip-address,Values=${old// /,}" --query "Reservations[].Instances[?
@@ -3692,9 +4009,12 @@ plan_compose_changes() {
   local instance changes='' current
   instance=$(instances id "broker=$1" state=running)
   if [ "$instance" ] && current=$(time_limit=$(at_most 30) call_node "$instance" cat /etc/kafka-node/docker-compose.yml 2> /dev/null); then
+    echo "$current" > "$scratch/compose-$1"
     changes=$(list_changes "$current" "$(< "broker-$1/docker-compose.yml")")
   fi
-  if [ "$changes" ]; then plan_step "The compose file of broker $1 changes: $changes."; fi
+  if [ -z "$changes" ]; then return; fi
+  plan_step "The compose file of broker $1 changes: $changes."
+  plan_broker_risks "$1" "$current"
 }
 
 # plan_outage BROKER: shows the partitions that are offline while the broker is down.
@@ -4007,6 +4327,7 @@ run_restore() {
   unfinished=''
   if [ "$SECURED" ]; then reconcile_passwords; fi
   verify_restore
+  check_backup_policy
   echo "Restored the cluster to $time (UTC). These volumes hold the previous data, and are billed until you delete them:"
   restore_volumes all "id!=$restored" | print_volumes
   if [[ $requires = during/* ]]; then log "The backup was taken during the stage ${requires#*/}. To complete the stage, run $self roll."; fi
@@ -4236,7 +4557,8 @@ are_restored_volumes_in_use() {
 ## roll [--dry-run] [--new-image]
 ##   Apply the rendered changes by restarting or replacing one broker at a time. Brokers that are down go first, and the
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
-##   --dry-run prints one line "BROKER ACTION" for each outdated broker, and the plan on standard error.
+##   --dry-run prints one line "BROKER ACTION" for each outdated broker, and the plan on standard error. It exits with
+##   status 1 if the roll would be refused.
 ##   --new-image also moves the brokers to the latest AMI.
 run_roll() {
   local steps missing replaced broker action
@@ -4259,8 +4581,12 @@ run_roll() {
   plan_deployment "$BROKERS"
   plan_dns "$missing $replaced"
   plan_brokers "$steps"
-  [ "$steps$missing" ] || plan_step "All brokers are up to date."
+  [ "$steps$missing" ] || plan_step "No broker needs a restart or a new instance."
   plan_topic_changes
+  if is_dry_run; then
+    [ "$steps$missing" ] || echo "All brokers are up to date."
+    report_topics
+  fi
   review_plan
   prepare_topics
   begin_stage
@@ -4278,18 +4604,18 @@ run_roll() {
   finish_stage
   verify_deployment
   verify_brokers "$BROKERS"
-  echo "All brokers are up to date."
   apply_topics
+  check_backup_policy
+  echo "All brokers are up to date."
+  report_topics
   if [ "$STAGE_NEXT" ]; then log "The stage is complete. Next: $STAGE_NEXT"; fi
 }
 
-# print_actions MISSING_BROKERS STEPS: scripts read these lines, and the exit status of a dry run says only whether they could be computed.
+# print_actions MISSING_BROKERS STEPS: scripts read these lines, so they come before any check that refuses the roll.
 print_actions() {
   local broker
   for broker in $1; do echo "$broker replace"; done
   select_rows 'broker action' all <<< "$2"
-  [ "$1$2" ] || echo "All brokers are up to date."
-  has_answered=yes
   check_can_roll
 }
 
@@ -4317,6 +4643,7 @@ plan_brokers() {
       restart) plan_step "Restart broker $broker on $(instance "$broker") with the new compose file." ;;
       grant) plan_step "Update the users and ACLs on broker $broker, without a restart." ;;
     esac
+    if [ "$action" ]; then plan_node_acl_risks "$(instances id "broker=$broker" state=running)"; fi
     if [[ $action != replace && $action != restart ]]; then continue; fi
     plan_compose_changes "$broker"
     if [[ $STAGE_NAME = add-nodes ]] && ! is_stage 'done'; then
@@ -4373,6 +4700,10 @@ rollback_advice() {
     return
   fi
   local undo='revert the profile'
+  if [[ $STAGE_NAME = upgrade-release && $REQUIRES = *metadata:kraft* ]] && ! is_stage 'done'; then
+    echo "The roll stopped at broker $1; check $self status. Fix that broker and run $self roll again, or see \"Abandon an upgrade\" in docs/change.md."
+    return
+  fi
   if [ "$new_image" ]; then undo="set instance.image to $(instances image "broker=$1" | first) in the profile"; fi
   echo "The roll stopped at broker $1; check $self status. To go back, $undo, render, and run $self roll." \
     "Do this soon: until then, any replacement instance gets the new configuration."
@@ -4709,6 +5040,7 @@ run_relocate() {
   verify_deployment
   verify_brokers "$moved"
   verify are_relocated "$moved"
+  check_backup_policy
   for broker in $moved; do echo "Broker $broker is up in $(node "$broker" zone)."; done
   if [ "$old_volumes" ]; then echo "These volumes hold the previous data, and are billed until you delete them: $old_volumes"; fi
 }
@@ -4793,6 +5125,7 @@ run_topics() {
 plan_topic_changes() { :; }
 prepare_topics() { :; }
 apply_topics() { :; }
+report_topics() { :; }
 
 # ==> replicas.sh <==
 # Changes replication factors.
@@ -5122,6 +5455,12 @@ describe_files() {
   grep -E 'SERVERS|VOTERS' /etc/kafka-node/docker-compose.yml || true
   grep -s '^user ' /etc/kafka-node/acls || true
 }
+
+# Fails if the broker has never been started on this instance.
+print_running_compose_file() { docker inspect broker > /dev/null && cat /etc/kafka-node/docker-compose.yml; }
+
+# Only these two errors of Docker's daemon say that the broker is down. Any other leaves it open.
+is_broker_stopped() { [[ $(docker exec broker true 2>&1) =~ is\ not\ running|No\ such\ container ]]; }
 
 # Prints "BROKER TOPIC-PARTITION" for each partition that has one replica.
 list_single_replicas() {
@@ -5646,8 +5985,11 @@ call_topics() {
 show_help() {
   echo "usage: $self [--verbose] [--yes] COMMAND"
   echo "  Commands that change the cluster print a plan first. --dry-run stops there, and --yes approves the plan."
-  echo "  delete, restore and stop then ask. The others ask only if the plan risks data or uses Terraform; otherwise they continue,"
-  echo "  after a pause on a terminal if they will terminate or delete anything."
+  echo "  delete, restore and stop then ask. The others ask only if the plan uses Terraform, gives a broker a blank volume, removes a broker,"
+  echo "  starts a stage that cannot be undone, can delete or repartition a topic's data, overwrites a DNS record that is not the cluster's,"
+  echo "  or cannot tell what is running or whether it is yours. If the files are neither the deployed ones nor rendered over them, they"
+  echo "  also ask before any other change that can lose data or widen access, such as a shorter retention or a user who returns."
+  echo "  Otherwise they continue, after a pause on a terminal if they will terminate or delete anything."
   echo "  --verbose prints each AWS call. With USE_SSH=yes in the environment, nodes are reached over SSH if Systems Manager is denied."
   sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'
 }
@@ -5685,4 +6027,4 @@ fi
 type openssl &> /dev/null || fail "openssl is required but was not found."
 check_account
 "run_$name" $operands "$@"
-[ -z "$backup_error" ] || fail "the backup policy could not be set up. Fix this error, then run $self launch: $backup_error"
+check_backup_policy

@@ -10,6 +10,14 @@ extension Release {
   /// Source: gradle/dependencies.gradle at the tags of github.com/confluentinc/kafka.
   package var zooKeeperVersion: String? { modes.contains(.zookeeper) ? Self.zooKeeperVersions.value(at: number) : nil }
 
+  /// Whether both releases have the same minor version of ZooKeeper, which can then read the other's data.
+  package func hasZooKeeperLine(of other: Release) -> Bool {
+    func line(_ release: Release) -> [Substring]? {
+      release.zooKeeperVersion.map { Array($0.bytewise.split(separator: ".").prefix(2)) }
+    }
+    return line(self) == line(other)
+  }
+
   private static let zooKeeperVersions = History(
     (Version(5, 3, 1), "3.4.14"),
     (Version(5, 4, 0), "3.5.6"),

@@ -16,6 +16,8 @@ package struct RolloutPlan: Sendable {
   package internal(set) var stagePosition: String?
   /// The upgrade that the cluster is in, if any.
   package internal(set) var route: UpgradeRoute?
+  /// See `RolloutSteps.abandonsUpgrade`.
+  package private(set) var abandonsUpgrade: Bool = false
   /// The brokers that move to another zone.
   var relocatedBrokers: [Int] = []
   /// Whether the plan must mention `stage`.
@@ -35,6 +37,7 @@ package struct RolloutPlan: Sendable {
     ends = rollout.ends
     topics = rollout.topics
     relocatedBrokers = rollout.relocatedBrokers
+    abandonsUpgrade = rollout.abandonsUpgrade
     stage = current?.stage
     stagePosition = current?.position
     isStagePending = current?.isPending ?? false

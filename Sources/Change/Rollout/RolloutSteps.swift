@@ -20,6 +20,8 @@ struct RolloutSteps {
   var topics: [(name: String, changes: [String])] = []
   /// The brokers that move to another zone.
   var relocatedBrokers: [Int] = []
+  /// Whether the change goes back to the release on which an unfinished upgrade began.
+  var abandonsUpgrade: Bool = false
   /// The names of the changes that each need their own sequence of steps.
   private(set) var orderedChanges: [String] = []
 
@@ -48,6 +50,7 @@ struct RolloutSteps {
     ends += other.ends
     topics += other.topics
     relocatedBrokers += other.relocatedBrokers
+    abandonsUpgrade = abandonsUpgrade || other.abandonsUpgrade
     orderedChanges += other.orderedChanges
   }
 

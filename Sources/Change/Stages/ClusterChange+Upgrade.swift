@@ -52,13 +52,16 @@ extension ClusterChange {
     {
       return "the brokers use inter-broker protocol \(currentProtocol), which Kafka \(known) doesn't support"
     }
-    return zooKeeperLine(target) == zooKeeperLine(release)
+    return target.hasZooKeeperLine(of: release)
       ? nil
       : "an older ZooKeeper may be unable to read data written by \(release.zooKeeperVersion.map { "ZooKeeper \($0)" } ?? "the current version")"
   }
 
-  private func zooKeeperLine(_ release: Release) -> [Substring]? {
-    release.zooKeeperVersion.map { Array($0.bytewise.split(separator: ".").prefix(2)) }
+  /// Whether the profile returns to the release on which an unfinished upgrade began.
+  ///
+  /// Only `cluster.sh` can see whether a broker has run the new release, so this needs a cluster that it operates.
+  var abandonsUpgrade: Bool {
+    before.stage.pending == .upgradeRelease && before.stage.awaitsRoll && before.lineage.deploys(over: cluster.release)
   }
 
   /// What the user does after `roll` has applied a new release; empty if nothing is left to do.

@@ -8,7 +8,10 @@ extension Cluster {
   ///
   /// Snapshots copy this text from a tag of their volume, and `cluster.sh restore` accepts only a backup with the same text. Any
   /// change of the format therefore makes the existing backups unusable.
-  package var dataRequirements: String {
+  package var dataRequirements: String { dataRequirements(replacing: [:]) }
+
+  /// The same with other values for some fields.
+  package func dataRequirements(replacing values: [String: String]) -> String {
     let members = quorum.map { String($0.id) }.joined(separator: "+")
     // A pin of the release's own protocol version changes nothing on disk.
     let pinned = brokerProperties.last { $0.name.value == "inter.broker.protocol.version" }
@@ -21,7 +24,9 @@ extension Cluster {
       ("security", isSecured ? plaintext.map { "plaintext-\($0.rawValue)" } ?? "on" : "off"),
       ("quorum", hasDynamicQuorum ? "dynamic-\(members)" : members),
     ]
-    let text = fields.compactMap { field in field.value.map { "\(field.name):\($0)" } }.joined(separator: "/")
+    let text = fields.compactMap { field in (values[field.name] ?? field.value).map { "\(field.name):\($0)" } }.joined(
+      separator: "/"
+    )
     // The limit of a tag value (Amazon EC2 user guide, "Tag restrictions").
     return String(text.prefix(256))
   }

@@ -91,7 +91,7 @@ extension OperatorPolicy {
   private func stack(_ name: String) -> [YAMLNode] {
     let bucket = "arn:\(partition):s3:::kafka-templates-*-${aws:PrincipalAccount}"
     let actions: [String] =
-      ["ec2:*LaunchTemplate*", "ec2:*PrefixList*", "ec2:*Tags"]
+      ["ec2:*LaunchTemplate*", "ec2:*PrefixList*", "ec2:*Tags", "ec2:Describe*"]
       + only(.interfaces, "ec2:*NetworkInterfaceAttribute")
       + only(.backup, "dlm:*")
       + only(.authorityKey, "kms:*Alias", "kms:*Rotation*", "kms:*Tag*", "kms:CreateKey", "kms:PutKeyPolicy")

@@ -133,6 +133,9 @@ extension Reader {
     )
   }
 
+  /// The quota "Managed policies per role" is 10, and can be raised to this (IAM user guide, "IAM and AWS STS quotas").
+  private static let maxPolicyCount: Int = 25
+
   private mutating func policies(in instance: Object) -> [Located<String>] {
     let policies = texts("policies", in: instance)
     if let first = policies.first, instance.mapping["profile"] != nil {
@@ -142,8 +145,15 @@ extension Reader {
         at: first.location,
         help: "attach the policies to that role yourself, or remove `instance.profile`"
       )
+    } else if Set(policies.map(\.value)).count > Self.maxPolicyCount {
+      diagnostics.error(
+        .badPolicy,
+        "`instance.policies` has \(policies.count) policies, but IAM allows at most \(Self.maxPolicyCount) for one role",
+        at: policies[Self.maxPolicyCount].location,
+        help: "combine them into fewer policies"
+      )
+      return []
     } else if policies.count > 10 {
-      // IAM user guide, "IAM and AWS STS quotas".
       diagnostics.warning(
         .badPolicy,
         "`instance.policies` has \(policies.count) policies, which may exceed your account's quota for one role",

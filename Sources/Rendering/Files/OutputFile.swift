@@ -99,7 +99,7 @@ extension Rendering {
       files.append(.json(path: Terraform.File.root.path) { rest })
     }
     if cluster.delivers(.cloudformation) {
-      files.append(OutputFile(CloudFormation.path) { templateFile.userData.template ?? templateFile.bytes })
+      files.append(OutputFile(CloudFormation.path) { templateFile.bytes })
     }
     return files
   }
@@ -135,7 +135,7 @@ extension Rendering {
       AcceptedHashes.Kind.allCases.flatMap { kind in hashes[kind].map { (id, kind.rawValue, $0) } }
     }
     let history: ClusterScript.History = (
-      hashes, lineage.predecessors, lineage.earlierUserData, carryover.mayBeLaunchedManually
+      hashes, lineage.predecessors, lineage.earlierHashes, carryover.mayBeLaunchedManually
     )
     return ClusterScript.bytes(of: cluster, stage: rollout.order.stage, history: history, program: program)
   }

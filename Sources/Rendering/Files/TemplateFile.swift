@@ -26,6 +26,7 @@ struct TemplateFile {
   /// The user-data is embedded as plain text if the size limits of EC2 and CloudFormation allow that. Otherwise it is
   /// compressed, and a readable copy or a summary is added to the template's metadata if there is space.
   var bytes: [UInt8] {
+    if let measured: [UInt8] = userData.template { return measured }
     let launches: [RenderedNodeGroup] = userData.launches
     let limit: Int = CloudFormation.Template.inlineLimit
     if launches.count > Self.maxInlineLaunches { return template(asGzip: true).bytes() }

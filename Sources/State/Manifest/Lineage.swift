@@ -1,5 +1,6 @@
-import Catalog
+package import Catalog
 package import Cluster
+import Delivery
 import Operations
 import Text
 package import YAML
@@ -10,13 +11,16 @@ package struct Lineage: Sendable {
   private var requirements: String?
   /// The other states that `render` has checked the files against, as shell patterns.
   package private(set) var predecessors: [String] = []
-  /// Hashes of the user-data that the directory held before, oldest first, by which a cluster without an id is recognized.
-  package private(set) var earlierUserData: [String] = []
-  private var userData: [String] = []
+  /// Hashes of the files that the directory held before, oldest first.
+  ///
+  /// By them, `cluster.sh` recognizes a cluster without an id, and whether its files were rendered over the deployed ones.
+  package private(set) var earlierHashes: [String] = []
+  /// The hashes of the first nodes' user-data, the first compose file and the CloudFormation template.
+  private var hashes: [String] = []
 
   /// Two nodes suffice to recognize a cluster while one is down.
   private static let hashedNodeCount: Int = 2
-  private static let maxHashCount: Int = 40
+  private static let maxHashCount: Int = 80
   private static let requirementsKey: String = "requires"
   private static let predecessorsKey: String = "deploys_over"
   static let userDataKey: String = "earlier_user_data"
@@ -34,43 +38,86 @@ package struct Lineage: Sendable {
       requirements = String(decoding: line.dropFirst("REQUIRES='".utf8.count).dropLast(), as: UTF8.self)
     }
     predecessors = words(Self.predecessorsKey)
-    earlierUserData = words(Self.userDataKey)
-    let directories: [String] =
-      ["brokers"] + manifest.nodes.keys.sorted().prefix(Self.hashedNodeCount).map { "broker-\($0)" }
-    userData = directories.compactMap { read("\($0)/user-data.yaml") }.map(Self.hash)
+    earlierHashes = words(Self.userDataKey)
+    let directories: [String] = manifest.nodes.keys.sorted().prefix(Self.hashedNodeCount).map { "broker-\($0)" }
+    let others: [String] = directories.prefix(1).map { "\($0)/docker-compose.yml" } + [CloudFormation.path]
+    hashes = Self.hashes(
+      ofUserData: (["brokers"] + directories).compactMap { read("\($0)/user-data.yaml") },
+      others: others.compactMap { read($0)?.normalizedText }
+    )
   }
 
-  /// The lineage of new files; `previous` is nil for a new cluster and for a draft.
-  package init(of cluster: Cluster, documents: [[UInt8]], stage: Stage?, after previous: Deployment?) {
+  /// The lineage of new files.
+  /// - Parameters:
+  ///   - cluster: the new cluster.
+  ///   - files: its user-data, and its first compose file and CloudFormation template.
+  ///   - stage: the stage of the new files.
+  ///   - abandonsUpgrade: whether the files go back to a release that can't read what the previous one writes.
+  ///   - previous: the previous render; nil for a new cluster and for a draft.
+  package init(
+    of cluster: Cluster,
+    files: () -> (userData: [[UInt8]], others: [[UInt8]]),
+    stage: Stage?,
+    abandonsUpgrade: Bool,
+    after previous: Deployment?
+  ) {
     requirements = cluster.dataRequirements
     guard let previous else { return }
     let earlier: Lineage = previous.lineage
-    if let state = earlier.requirements, state != requirements {
+    if let state = earlier.requirements, state != requirements, !abandonsUpgrade {
       predecessors = [state]
     } else if previous.manifest.text(Self.requirementsKey) != nil {
-      predecessors = earlier.predecessors
-    } else if let stage, let release = previous.nodes.first?.release?.release.number,
-      stage.number != previous.stage.number || !previous.stage.isDone
-    {
-      // An earlier version of this program did not record the state before the stage, so only its release is bounded.
-      predecessors = ["release:\(release.major).\(release.minor)/*"]
-      if stage.change == .upgrade {
-        predecessors += ["release:\(release.major).[0-\(release.minor)]/*", "release:[0-\(release.major - 1)].*"]
-      }
+      predecessors = earlier.predecessors.filter { $0 != requirements }
+    } else {
+      predecessors = Self.unrecordedStates(of: cluster, stage: stage, after: previous)
     }
-    if cluster.explicitClusterID != nil { return }
-    var seen: Set<String> = Set(documents.prefix(Self.hashedNodeCount).map(Self.hash))
-    earlierUserData = (earlier.earlierUserData + earlier.userData).filter { seen.insert($0).inserted }.suffix(
-      Self.maxHashCount
-    )
+    let (userData, others): ([[UInt8]], [[UInt8]]) = files()
+    let current: [String] = Self.hashes(ofUserData: Array(userData.prefix(Self.hashedNodeCount)), others: others)
+    let replaced: [String] = earlier.hashes.filter { !current.contains($0) }
+    earlierHashes = (earlier.earlierHashes.filter { !replaced.contains($0) } + replaced).suffix(Self.maxHashCount)
+  }
+
+  /// Whether `render` has checked the files against this release line.
+  package func deploys(over release: Release) -> Bool {
+    predecessors.contains { $0.bytewise.hasPrefix("release:\(release.line.major).\(release.line.minor)/") }
+  }
+
+  /// The states from which a version before 0.6 may have rendered the files, which it did not record.
+  private static func unrecordedStates(of cluster: Cluster, stage: Stage?, after previous: Deployment) -> [String] {
+    guard let release: Release = previous.nodes.first?.release?.release else { return [] }
+    let (major, minor): (Int, Int) = (release.line.major, release.line.minor)
+    let upToRelease: [String] = ["release:\(major).[0-\(minor)]/*", "release:[0-\(major - 1)].*"]
+    if let stage, stage.number != previous.stage.number || !previous.stage.isDone {
+      return stage.change == .upgrade ? upToRelease : ["release:\(major).\(minor)/*"]
+    }
+    // The other changes had no stage.
+    func state(_ fields: [String: String]) -> String { cluster.dataRequirements(replacing: fields) }
+    var states: [String] = []
+    if previous.lineage.requirements == nil {
+      // An upgrade before version 0.4.
+      let fields: [Substring] = cluster.dataRequirements.bytewise.split(separator: "/").suffix(3)
+      states += upToRelease.map { $0 + fields.joined(separator: "/") }
+    }
+    if cluster.isSecured && cluster.nodes.count == 1 { states.append(state(["security": "*"])) }
+    if cluster.mode == .zookeeper && cluster.migration == nil {
+      // A change of the ensemble, and the rollback of an upgrade.
+      let later: [Release] = Release.all.filter { $0.number > release.number && $0.hasZooKeeperLine(of: release) }
+      let lines: [String] = Set(later.map { "\($0.line.major).\($0.line.minor)" }).sorted()
+      states += [state(["quorum": "*"])] + lines.map { state(["release": $0, "protocol": release.kafka.description]) }
+    }
+    return states
   }
 
   /// The entries in the render manifest.
   package var entries: [(key: String, value: YAMLNode)] {
     [
       (Self.requirementsKey, requirements ?? ""), (Self.predecessorsKey, predecessors.joined(separator: " ")),
-      (Self.userDataKey, earlierUserData.joined(separator: " ")),
+      (Self.userDataKey, earlierHashes.joined(separator: " ")),
     ].filter { !$1.isEmpty }.map { ($0, .string($1)) }
+  }
+
+  private static func hashes(ofUserData documents: [[UInt8]], others: [[UInt8]]) -> [String] {
+    documents.map(hash) + others.map(AcceptedHashes.hash)
   }
 
   /// Hashes the header, the bundle's name and the files that a restart can update, as `hash_user_data` in rendered.sh does.

@@ -69,6 +69,33 @@ import Testing
     #expect(scratch.exists("released/output/growing/broker-3") == isDone)
   }
 
+  /// Version 0.5 wrote today's manifest without `requires`, and did not record what it had rendered over.
+  @Test(arguments: [
+    ("release: 8.3.0, security: {}", "release:8.3/metadata:kraft-combined/security:off/quorum:1", true),
+    ("release: 8.3.0", "release:8.3/metadata:kraft-combined/security:on/quorum:1", false),
+    ("release: 8.3.0", "release:8.3/metadata:kraft-combined/security:off/quorum:dynamic-1+2+3", false),
+    ("release: 7.6.0, services: [zookeeper, broker]", "release:7.6/metadata:zookeeper/security:off/quorum:1+2", true),
+    (
+      "release: 7.6.0, services: [zookeeper, broker]",
+      "release:7.9/protocol:3.6/metadata:zookeeper/security:off/quorum:1", true
+    ),
+    ("release: 7.6.0, services: [zookeeper, broker]", "release:7.9/metadata:zookeeper/security:off/quorum:1", false),
+  ])
+  func `a change without a stage that version 0.5 has rendered can be deployed`(keys: String, tag: String, fits: Bool)
+    throws
+  {
+    let scratch = try rendered("{cluster: shop, nodes: {count: 1, host: kafka.internal}, \(keys)}")
+    let outcome = try scratch.shell(
+      """
+      sed -i '/^ *"requires":/d' output/shop/cluster.json && "$PROGRAM" render cluster.yaml &> log || exit 2
+      . <(sed '/^set -e/q' output/shop/cluster.sh)
+      . '\(Scratch.checkout.path)/Sources/Operations/Commands/Checks/running-state.sh'
+      is_deployable_over \(tag)
+      """
+    )
+    #expect(outcome.status == (fits ? 0 : 1), "\(outcome)")
+  }
+
   /// A clone lacks the script of most shipped profiles, and version 0.4 recorded a launch by hand only in that file.
   @Test(arguments: [("8bc8c92", true), ("b7dfc42", false)])
   func `a missing script suggests a launch by hand only if the manifest can't tell`(commit: String, isMarked: Bool)

@@ -16,14 +16,14 @@ problem() {
 # Only harmless tools are in PATH, so that a new command in a page fails instead of running as root.
 real_path=$PATH
 mkdir tools
-for tool in awk base64 bash cat cmp cut date diff grep gunzip gzip head jq mkdir openssl sed seq sort tail tee tr wc zcat; do
+for tool in awk base64 bash cat cmp cut date diff grep gunzip gzip head jq mkdir mv openssl sed seq sort tail tee tr wc zcat; do
   if file=$(type -P $tool); then ln -s "$file" tools; fi
 done
 real() { PATH=$real_path command "$@"; }
 export PATH="$PWD/tools"
 command_not_found_handle() { problem "no stand-in for the command $1"; }
 
-for tool in apt cd curl docker git journalctl kcat sleep ssh systemctl tar terraform xfs_admin xfs_growfs; do
+for tool in apt cd cp curl docker git journalctl kcat sleep ssh systemctl tar terraform xfs_admin xfs_growfs; do
   eval "$tool() { :; }"
 done
 

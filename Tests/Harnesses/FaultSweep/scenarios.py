@@ -117,7 +117,7 @@ instance: {{image: ami-0123456789abcdef0{groups}}}
               --tag-specifications 'ResourceType=volume,Tags=[{{Key=kafka-cluster,Value={CLUSTER}}}]'""", self.launched)
 
     def of_namesake(self) -> Position:
-        return self.render(self.shell("rm -r output", self.launched), "--set=broker.log.retention.hours=1")
+        return self.render(self.shell("rm -r output", self.launched), "--set=nodes.host=other-{id}.example.internal")
 
     def with_older_files(self) -> Position:
         script = f"{shlex.quote(self.program)} render cluster.yaml --set=release=8.1.0 -o older &> ../rendered; cp -r older/. output"

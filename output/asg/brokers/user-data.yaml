@@ -1012,7 +1012,7 @@ write_files:
       local partitions others has_this="[0-9,]*\b$BROKER_ID\b"
       partitions=$(list_partitions)
       others=$(sed -En "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" <<< "$partitions" | list_replicas_except "${LOST-}")
-      [ -z "$others" ] || fail_as_blank "would erase the replicas on broker $others"
+      [ -z "$others" ] || has_data || fail_as_blank "would erase the replicas on broker $others"
     }
     list_replicas_except() {
       local id

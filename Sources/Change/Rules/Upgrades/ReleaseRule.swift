@@ -25,17 +25,30 @@ struct ReleaseRule: ChangeRule {
     }
     let target = change.cluster.release
     let note = Diagnostic.Note("the previous render set the release here", at: location)
+    var rollout = RolloutSteps()
     if let reason = change.reasonAgainstDowngrade {
+      if change.abandonsUpgrade {
+        diagnostics.warning(
+          .downgrade,
+          "this abandons the upgrade to release \(release.version), which is safe only if no broker runs it: \(reason)",
+          at: change.releaseLocation,
+          help: "deploy it only with `\(change.before.script) roll`, which checks that",
+          notes: [note]
+        )
+        rollout.abandonsUpgrade = true
+        return rollout
+      }
       diagnostics.error(
         .downgrade,
         "cannot downgrade from release \(release.version) to \(target.version): \(reason)",
         at: change.releaseLocation,
-        help: "keep `release: \(release.version)`, or choose a later release",
+        help: "keep `release: \(release.version)`, or choose a later release"
+          + (change.before.stage.pending == .upgradeRelease
+            ? ". If no broker has run it, restore \(change.before.directory) from before the upgrade" : ""),
         notes: [note]
       )
       return .none
     }
-    var rollout = RolloutSteps()
     if release.number < target.number {
       if let stop = change.requiredStop {
         diagnostics.error(

@@ -36,7 +36,9 @@ struct NodeRule: Rule {
           .oneHost,
           "all \(pattern.count.value) nodes would have the same host name `\(pattern.host.value)`",
           at: pattern.host.location,
-          help: "add {id} to the host name, such as kafka-{id}.example.internal",
+          help:
+            "add {id} to the host name, such as kafka-{id}.example.internal. If the cluster has grown from one broker, "
+            + "see \"The output directory is lost\" in docs/recover.md",
           notes: [Diagnostic.Note("the number of nodes is set here", at: pattern.count.location)]
         )
       }

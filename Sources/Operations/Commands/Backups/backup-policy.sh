@@ -8,6 +8,7 @@ plan_backup() {
   if policy=$(find_backup_policy 2> /dev/null | grep .) && deployed=$(aws dlm get-lifecycle-policy --policy-id "$policy" --output json \
     --query 'Policy.{State: State, Days: PolicyDetails.Schedules[0].RetainRule.Interval}' 2> /dev/null); then
     plan_change "Set the backup policy $policy to the profile's schedule" "$deployed" $'State: ENABLED\nDays: '"$BACKUP_DAYS"
+    plan_backup_days "$(sed -n 's/.*"Days": \([0-9][0-9]*\).*/\1/p' <<< "$deployed")"
   else
     plan_step "Create or update the backup policy in Data Lifecycle Manager, and the role $BACKUP_ROLE if it is missing."
   fi

@@ -8,7 +8,13 @@ plan_backup_tags() {
     plan_step "Tag $outdated for daily backups."
   else
     plan_action untag "$outdated" "Stop the daily backups of $outdated, because the profile no longer has \`backup\`. Existing snapshots are kept."
+    mark_plan_risky
   fi
+}
+
+# Reports the error that make_backup has postponed. A command calls this before it reports success.
+check_backup_policy() {
+  [ -z "$backup_error" ] || fail "the backup policy could not be set up, but all else is done. Fix this error, then run $self launch: $backup_error"
 }
 
 update_backup_tags() {

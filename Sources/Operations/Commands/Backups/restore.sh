@@ -40,6 +40,7 @@ run_restore() {
   unfinished=''
   if [ "$SECURED" ]; then reconcile_passwords; fi
   verify_restore
+  check_backup_policy
   echo "Restored the cluster to $time (UTC). These volumes hold the previous data, and are billed until you delete them:"
   restore_volumes all "id!=$restored" | print_volumes
   if [[ $requires = during/* ]]; then log "The backup was taken during the stage ${requires#*/}. To complete the stage, run $self roll."; fi

@@ -53,13 +53,14 @@ load_cluster() {
   if [ -z "$VPC$(nodes subnet subnet!=-)" ]; then VPC=$(instances vpc vpc!=None | first); fi
 }
 
-# Without a terminal, the user-data must show that the cluster is ours. That is not enough for --yes, or to delete or restore it.
+# Without a terminal, the user-data or the host names must show that the cluster is ours.
+# That is not enough for --yes, or to delete or restore it.
 confirm_ownership() {
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
   if is_dry_run; then return; fi
   if [ -t 0 ] && ! has_option --yes; then
     plan_question "Is it your cluster?" none
-  elif has_option --yes || [[ $name = delete || $name = restore ]] || ! runs_own_user_data; then
+  elif has_option --yes || [[ $name = delete || $name = restore ]] || ! { runs_own_user_data || has_own_hosts; }; then
     fail "cannot verify that the cluster is yours. If it is, run: printf '$ACCOUNT $REGION\\nup $BROKERS\\n' > ${self%/*}/launched-in"
   fi
 }
@@ -74,6 +75,23 @@ runs_own_user_data() {
     if [[ $known = *"$hash"* ]]; then return; fi
   done
   return 1
+}
+
+# Whether each broker has the profile's host name and zone. Everybody who tries a shipped profile has the same ones.
+has_own_hosts() {
+  local table=instances broker id zone host text
+  if [ -z "$(instances id broker!=None)" ]; then table=volumes; fi
+  [[ -z $SHIPPED_NAME && $($table id broker!=None) ]] || return
+  while read -r -u 3 broker id zone; do
+    host=$(node "$broker" host)
+    [[ $host && $(nodes broker "broker=$broker" "zone=$zone -") ]] || return
+    if [ $table = instances ]; then
+      text=$(user_data "$id") || exit
+    else
+      text=$(aws ec2 describe-volumes --volume-ids "$id" --query "Volumes[].[$(tag_query Name)]") || exit
+    fi
+    tr -cs 'A-Za-z0-9.-' '\n' <<< "$text" | grep -xF -e "$host" > /dev/null || return
+  done 3<<< "$($table broker,id,zone broker!=None)"
 }
 
 # Treats resources without a cluster ID as part of this cluster. `apply` tags them once all checks have passed.

@@ -141,7 +141,7 @@ execute_change_set() {
 }
 
 # Deletes the change set that this command has created.
-delete_change_set() { aws cloudformation delete-change-set --change-set-name "$change_set" --stack-name "$STACK"; }
+delete_change_set() { aws cloudformation delete-change-set --change-set-name "$1" --stack-name "$STACK"; }
 
 unprotect_stack() {
   require_planned unprotect "$STACK"
@@ -166,10 +166,10 @@ delete_dns_records() {
   if [[ $records = *DELETE* ]]; then aws route53 change-resource-record-sets --hosted-zone-id "$1" --change-batch "$records" > /dev/null; fi
 }
 
-# apply_terraform_plan DESTROYED_ADDRESSES: applies the saved Terraform plan.
+# apply_terraform_plan PLAN_FILE DESTROYED_ADDRESSES
 apply_terraform_plan() {
-  if [ "$1" ]; then require_planned delete "$1"; fi
-  TF_CLI_ARGS_apply='' terraform -chdir=terraform apply -input=false "$saved_plan"
+  if [ "$2" ]; then require_planned delete "$2"; fi
+  TF_CLI_ARGS_apply='' terraform -chdir=terraform apply -input=false "$1"
 }
 
 # Terraform forgets these addresses. The resources stay in AWS.

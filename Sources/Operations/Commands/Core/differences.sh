@@ -14,6 +14,9 @@ flatten() {
   }'
 }
 
+# Prints "NAME<TAB>VALUE" for the broker's image and KAFKA_ variables in the compose file on standard input.
+broker_settings() { flatten | sed -nE 's/^services\.broker\.(environment\.KAFKA_|(image))/\2/p'; }
+
 # list_changes OLD NEW: compares two documents, and prints "PATH OLD → NEW; ...". A plan ends up in logs, so values that could be secret are
 # left out: user-data, blocks of text, and all that a compose file has besides images and Kafka's ordinary settings.
 list_changes() {

@@ -9,8 +9,6 @@ scratch=$(mktemp -d "${TMPDIR:-/tmp}/kafka-cluster.XXXXXX")
 exec 8>&2
 # The functions that clean_up calls first.
 exit_hooks=''
-# Set once a command has printed its result, after which a failed check does not change its exit status.
-has_answered=''
 trap clean_up EXIT
 # Exit on Ctrl-C. Otherwise ssh's exit status 255 would look like an unreachable node.
 trap 'exit 130' HUP INT TERM
@@ -66,9 +64,8 @@ clean_up() {
   [ -z "$lock_owner" ] || (release_lock) || is_locked=yes
   if [ "$is_locked" ]; then echo "Could not release the lock. The next command on this machine will take it over." >&2; fi
   if [[ $status = 130 && $unfinished ]]; then echo "$unfinished" >&2; fi
-  if [ -e "$scratch/signed-out" ]; then has_answered='' && report_signed_out $status; fi
+  if [ -e "$scratch/signed-out" ]; then report_signed_out $status; fi
   if [ "$is_locked" ]; then rm -rf "${scratch:?}"/*; else remove_scratch; fi
-  if [ "$has_answered" ] && ((status != 130)); then exit 0; fi
 }
 
 # Moves the directory away first, because subshells of the killed jobs may still create files in it.

@@ -73,6 +73,7 @@ review_plan() {
   local listed option question line
   exit_if_signed_out
   listed=$(resource_ids)
+  plan_older_files
   if [ "${USE_SSH-}" ]; then plan_step "Reach the nodes over SSH if Systems Manager is denied, because USE_SSH is set."; fi
   if [ "$needs_approval" ] && ! grep -q '^--yes ' "$scratch/plan/questions"; then plan_question "Apply this plan?"; fi
   # Scripts read the brokers' actions from the standard output of `roll --dry-run`.
@@ -100,7 +101,7 @@ pause_on_terminal() {
 
 # Starts a second plan, for changes that can be computed only after the first has been applied. The approved actions stay allowed.
 reopen_plan() {
-  rm "$scratch/plan/approved"
+  rm -f "$scratch/plan/approved" "$scratch/plan/risky"
   refusal_outcome='only the first plan was applied'
   : > "$scratch/plan/sentences"
   : > "$scratch/plan/questions"

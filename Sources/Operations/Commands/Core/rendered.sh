@@ -110,11 +110,11 @@ next_template() {
   describe_group "$group" "$GROUP_TEMPLATE.[LaunchTemplateId, Version]" | sed -n 's/None$/$Default/; /^lt-/p'
 }
 
-# describe_template TEMPLATE VERSION QUERY [OPTION...]: prints nothing if the launch template does not exist.
+# describe_template TEMPLATE VERSION QUERY [OPTION...]: an empty VERSION means all. Prints nothing if the launch template does not exist.
 describe_template() {
   local selector=name
   if [[ $1 =~ ^lt-[0-9a-f]+$ ]]; then selector=id; fi
-  or_empty 'NotFound|does not exist' aws ec2 describe-launch-template-versions --launch-template-$selector "$1" --versions "$2" \
+  or_empty 'NotFound|does not exist' aws ec2 describe-launch-template-versions --launch-template-$selector "$1" ${2:+--versions "$2"} \
     --query "LaunchTemplateVersions[].$3" "${@:4}"
 }
 
@@ -150,4 +150,9 @@ kafka_files() {
 }
 
 # Hashes what all forms of one user-data have in common. Lineage.swift computes the same.
-hash_user_data() { kafka_files 2 | openssl sha256 -r | cut -c -8; }
+hash_user_data() { kafka_files 2 | hash_text; }
+hash_text() { tr -d '\r' | openssl sha256 -r | cut -c -8; }
+
+# embedded_file NAME: prints that file of /etc/kafka-node from the user-data on standard input.
+embedded_file() { tr -d '\r' | awk -v path="^/etc/kafka-node/($1)$" '/^[^ ]/ { is_shown = $3 ~ path } is_shown && sub(/^    /, "")'; }
+embedded_compose_file() { embedded_file "docker-compose.yml|broker-$1.yml"; }

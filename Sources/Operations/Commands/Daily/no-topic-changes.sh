@@ -9,3 +9,4 @@ run_topics() {
 plan_topic_changes() { :; }
 prepare_topics() { :; }
 apply_topics() { :; }
+report_topics() { :; }

@@ -11,6 +11,9 @@ run_topics() {
 
 # The changes that the plan showed.
 planned_topic_changes=''
+# How Kafka differs from the profile, as last seen.
+topic_report=''
+report_topics() { if [ "$topic_report" ]; then echo "$topic_report"; fi; }
 
 declared_topics() { if [ -e topics ]; then cat topics; fi; }
 
@@ -44,6 +47,7 @@ change_topics_now() {
   add_topic_changes_to_plan "$changes"
   review_plan
   apply_topics
+  report_topics
 }
 
 # Plans the topic changes of a roll, which must also be able to repair a cluster that is down.
@@ -55,7 +59,7 @@ plan_topic_changes() {
     plan_question "Continue without changing the topics first?"
     return
   fi
-  if is_dry_run; then echo "${differences:-The topics match the profile.}"; fi
+  topic_report=${differences:-The topics match the profile.}
   rejected=$(sed -n 's/^\([^ ]*\): cannot start with /  topic \1: /p' <<< "$differences")
   [ -z "$rejected" ] || fail "brokers of release $RELEASE do not start with these settings, so nothing was changed:"$'\n'"$rejected"$'\n'"Raise" \
     "each under \`topics\` in the profile and render, or with: $self shell ${BROKERS%% *} sudo kafka-node tool kafka-configs --alter" \
@@ -89,7 +93,7 @@ apply_topics() {
   fi
   [[ $changes != *': cannot '* ]] || fail "Kafka cannot remove partitions. Set the current partition count in the profile, and render."
   if [ "$changes" ]; then verify topics_match; fi
-  echo "The topics match the profile."
+  topic_report='The topics match the profile.'
 }
 
 topics_match() {

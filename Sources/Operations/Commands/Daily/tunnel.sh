@@ -32,22 +32,25 @@ run_tunnel() {
   fail "could not connect to any broker. The errors are shown above."
 }
 
-# prepare_client_files USER DIRECTORY: prefers the files that `connect` has saved, because fetching them runs a command on a node.
+# prepare_client_files USER DIRECTORY: fetching the settings runs a command on a node, which the developer's policy denies.
 prepare_client_files() (
   saved=secrets/$1 advice="an operator must run $self connect $1, and give you the directory ${self%/*}/secrets/$1"
-  if [[ -s $saved/kcat.conf && -s $saved/client.properties ]] &&
-    { [ ! -e "$saved/$1.pem" ] || openssl x509 -noout -checkend 0 -in "$saved/$1.pem" > /dev/null; }; then
-    log "Using the saved client settings. If Kafka rejects them, $advice."
-    umask 077
-    mkdir -p "$2"
-    echo '*' > secrets/.gitignore
-    find "$saved/" -maxdepth 1 -type f -exec cp -f {} "$2" ';'
-    for file in kcat.conf client.properties; do sed "s/^bootstrap.servers=.*/bootstrap.servers=$TUNNEL_SERVERS/" "$saved/$file" > "$2/$file"; done
-  else
+  instance=$(running_instance)
+  if time_limit=$(at_most 30) run_on_instance "$instance" true 2> "$scratch/error" || ! grep -q AccessDenied "$scratch/error"; then
     instance=$(serving_instance)
-    (save_client_files "$instance" "$1" "$2" "$TUNNEL_SERVERS") ||
-      fail "the client settings of $1 are missing or have expired. With the developer's policy, $advice."
+    save_client_files "$instance" "$1" "$2" "$TUNNEL_SERVERS"
+    exit
   fi
+  if [[ ! -s $saved/kcat.conf || ! -s $saved/client.properties ]] ||
+    { [ -e "$saved/$1.pem" ] && ! openssl x509 -noout -checkend 0 -in "$saved/$1.pem" > /dev/null; }; then
+    fail "the client settings of $1 are missing or have expired. With the developer's policy, $advice."
+  fi
+  log "Using the saved client settings, because you may not fetch the current ones. If Kafka rejects them, $advice."
+  umask 077
+  mkdir -p "$2"
+  echo '*' > secrets/.gitignore
+  find "$saved/" -maxdepth 1 -type f -exec cp -f {} "$2" ';'
+  for file in kcat.conf client.properties; do sed "s/^bootstrap.servers=.*/bootstrap.servers=$TUNNEL_SERVERS/" "$saved/$file" > "$2/$file"; done
 )
 
 # With the default fetch size of 50 MB, a fetch from a backlog takes longer than the request timeout, so a Java consumer never gets a record.

@@ -100,12 +100,46 @@ plan_new_stack() {
 }
 
 plan_stack_update() {
+  check_volume_updates
+  plan_template_risks
   if ! can_create_change_set; then
     plan_step "Update the stack $STACK. Its change set is shown once the template is uploaded."
     return
   fi
   plan_change_set
   if [ -z "$change_set" ]; then stack_change=''; fi
+}
+
+# Exits if the template would shrink a volume or change its encryption. EBS rejects that, and the rollback of the stack can fail too.
+check_volume_updates() {
+  local resources resource id old new
+  resources=$(stack_resources name,id type=AWS::EC2::Volume "id=$(volumes id)")
+  while read -r resource id; do
+    if [ -z "$resource" ]; then continue; fi
+    old=$(definition "$resource" <<< "$deployed_template" | flatten)
+    new=$(definition "$resource" < cloudformation.yaml | flatten)
+    if [ -z "$new" ]; then continue; fi
+    [ "$(property Size <<< "$old")" = "$(property Size <<< "$new")" ] || check_not_shrunk "$id" "$(volumes size "id=$id")"
+    [ "$(property 'Encrypted|KmsKeyId' <<< "$old")" = "$(property 'Encrypted|KmsKeyId' <<< "$new")" ] ||
+      fail "EBS cannot change the encryption of $id, so nothing was changed. Restore data.volume.encrypted and kms_key in the profile."
+  done <<< "$resources"
+}
+
+# property PATTERN: prints the values of the matching properties in a flattened definition.
+property() { awk -F '\t' -v path="^Properties[.]($1)$" '$1 ~ path {print $2}'; }
+
+# Compares the templates, because a large one has no change set yet.
+plan_template_risks() {
+  plan_risks "$(list_openings < cloudformation.yaml | grep -vxF -f <(list_openings <<< "$deployed_template" && echo none))"
+  plan_backup_days "$(definition Backup <<< "$deployed_template" | flatten | property PolicyDetails.Schedules.RetainRule.Interval)"
+  plan_policy_risks "$deployed_template"
+  if [[ $deployed_template = *PermissionsBoundary:* && -z $BOUNDARY ]]; then plan_risk "The IAM roles GET ACCESS beyond their permissions boundary."; fi
+}
+
+# Prints a sentence for each CIDR block that the security group of the template on standard input admits.
+list_openings() {
+  definition Nodes | flatten | awk -F '\t' '/Ingress\.FromPort/ { port = $2 }
+    /Ingress\.CidrIp/ { print "OPEN port " port " to " ($1 ~ /Ref$/ ? "the CIDR blocks of the parameter " : "") $2 "." }'
 }
 
 # CloudFormation reads a template of more than 51,200 bytes only from S3.
@@ -221,7 +255,7 @@ definition() {
 }
 
 discard_change_set() {
-  if [ "$change_set" ]; then ignore_error NotFound delete_change_set; fi
+  if [ "$change_set" ]; then ignore_error NotFound delete_change_set "$change_set"; fi
   change_set=''
 }
 

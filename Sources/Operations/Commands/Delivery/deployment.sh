@@ -32,6 +32,7 @@ plan_deployment() {
   check_ca_exists
   plan_ca
   plan_deploy
+  plan_deployment_risks
   plan_backup_tags
   plan_requirements
   plan_restore_tag_removal

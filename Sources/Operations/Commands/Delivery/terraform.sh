@@ -51,6 +51,7 @@ plan_deploy() {
   terraform_plan -detailed-exitcode -out="$saved_plan" $arguments >&2 || status=$?
   [ $status = 0 ] || [ $status = 2 ] || fail "terraform plan failed. Fix the error shown above, then run this command again."
   plan_terraform_changes
+  if [ "$state" ]; then plan_terraform_risks; fi
   if [[ $apply_arguments = *" -auto-approve "* ]]; then needs_approval=''; elif [ $status = 2 ]; then needs_approval=yes; fi
 }
 
@@ -113,6 +114,21 @@ plan_terraform_changes() {
   done <<< "$changes"
 }
 
+# Reads the attributes that the saved plan adds or changes: "+ NAME = NEW" or "~ NAME = OLD -> NEW".
+plan_terraform_risks() {
+  local attributes address attribute old new
+  attributes=$(terraform -chdir=terraform show -no-color "$saved_plan" |
+    awk '/^  # / { address = $2 } /^ +[+~] [a-z_0-9]+ += / { gsub(/"/, ""); print address, $2, $4, ($5 == "->" ? $6 : $4) }')
+  while read -r address attribute old new; do
+    case $address/$attribute in
+      *aws_ebs_volume.broker_*/size) check_not_shrunk "$address" "$old" ;;
+      *aws_dlm_lifecycle_policy.*/interval) if [ "$old" != "$new" ]; then plan_backup_days "$old"; fi ;;
+      *_ingress_rule.port_*/cidr_ipv4) address=${address#*.port_} && plan_risk "OPEN port ${address%%_*} to $new." ;;
+      */policy_arn) if [[ " $POLICIES " = *" $new "* ]]; then plan_risk "The nodes GET ACCESS to AWS through the policy $new."; fi ;;
+    esac
+  done <<< "$attributes"
+}
+
 # Plans to delete the module's resources that the rendered files lack.
 plan_restore_deploy() {
   local rendered address
@@ -136,7 +152,7 @@ deploy() {
 apply_saved_plan() {
   local changes
   changes=$(terraform_changes) || return
-  apply_terraform_plan "$(sed -nE 's/^(Delete|Replace) //p' <<< "$changes")"
+  apply_terraform_plan "$saved_plan" "$(sed -nE 's/^(Delete|Replace) //p' <<< "$changes")"
 }
 
 # The module creates and enlarges the volumes.

@@ -21,6 +21,12 @@ plan_removed_brokers() {
   done
 }
 
+# check_not_shrunk VOLUME SIZE
+check_not_shrunk() {
+  ((${VOLUME##* } >= $2)) || fail "the data volume $1 has $2 GiB, and EBS cannot shrink it to ${VOLUME##* } GiB, so nothing was changed." \
+    "Get the files that were last deployed, or set data.volume.size to at least $2 and render again."
+}
+
 # while_watching COMMAND...: runs the deployment COMMAND, which blocks until the brokers are up. In the background, creates the CA and
 # volumes, and prints boot errors before a rollback can terminate the instances.
 while_watching() {

@@ -37,6 +37,7 @@ run_launch() {
   wait_healthy
   wait_for_users
   verify_brokers "$missing"
+  check_backup_policy
   echo "All brokers are up. To send a test record, run: $self connect"
   if [ "$TUNNEL_PORT" ]; then log "To connect from this machine, run: $self tunnel"; fi
 }

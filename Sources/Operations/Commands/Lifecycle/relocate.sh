@@ -51,6 +51,7 @@ run_relocate() {
   verify_deployment
   verify_brokers "$moved"
   verify are_relocated "$moved"
+  check_backup_policy
   for broker in $moved; do echo "Broker $broker is up in $(node "$broker" zone)."; done
   if [ "$old_volumes" ]; then echo "These volumes hold the previous data, and are billed until you delete them: $old_volumes"; fi
 }

@@ -62,9 +62,12 @@ plan_compose_changes() {
   local instance changes='' current
   instance=$(instances id "broker=$1" state=running)
   if [ "$instance" ] && current=$(time_limit=$(at_most 30) call_node "$instance" cat /etc/kafka-node/docker-compose.yml 2> /dev/null); then
+    echo "$current" > "$scratch/compose-$1"
     changes=$(list_changes "$current" "$(< "broker-$1/docker-compose.yml")")
   fi
-  if [ "$changes" ]; then plan_step "The compose file of broker $1 changes: $changes."; fi
+  if [ -z "$changes" ]; then return; fi
+  plan_step "The compose file of broker $1 changes: $changes."
+  plan_broker_risks "$1" "$current"
 }
 
 # plan_outage BROKER: shows the partitions that are offline while the broker is down.

@@ -2,7 +2,8 @@
 ## roll [--dry-run] [--new-image]
 ##   Apply the rendered changes by restarting or replacing one broker at a time. Brokers that are down go first, and the
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
-##   --dry-run prints one line "BROKER ACTION" for each outdated broker, and the plan on standard error.
+##   --dry-run prints one line "BROKER ACTION" for each outdated broker, and the plan on standard error. It exits with
+##   status 1 if the roll would be refused.
 ##   --new-image also moves the brokers to the latest AMI.
 run_roll() {
   local steps missing replaced broker action
@@ -25,8 +26,12 @@ run_roll() {
   plan_deployment "$BROKERS"
   plan_dns "$missing $replaced"
   plan_brokers "$steps"
-  [ "$steps$missing" ] || plan_step "All brokers are up to date."
+  [ "$steps$missing" ] || plan_step "No broker needs a restart or a new instance."
   plan_topic_changes
+  if is_dry_run; then
+    [ "$steps$missing" ] || echo "All brokers are up to date."
+    report_topics
+  fi
   review_plan
   prepare_topics
   begin_stage
@@ -44,18 +49,18 @@ run_roll() {
   finish_stage
   verify_deployment
   verify_brokers "$BROKERS"
-  echo "All brokers are up to date."
   apply_topics
+  check_backup_policy
+  echo "All brokers are up to date."
+  report_topics
   if [ "$STAGE_NEXT" ]; then log "The stage is complete. Next: $STAGE_NEXT"; fi
 }
 
-# print_actions MISSING_BROKERS STEPS: scripts read these lines, and the exit status of a dry run says only whether they could be computed.
+# print_actions MISSING_BROKERS STEPS: scripts read these lines, so they come before any check that refuses the roll.
 print_actions() {
   local broker
   for broker in $1; do echo "$broker replace"; done
   select_rows 'broker action' all <<< "$2"
-  [ "$1$2" ] || echo "All brokers are up to date."
-  has_answered=yes
   check_can_roll
 }
 
@@ -83,6 +88,7 @@ plan_brokers() {
       restart) plan_step "Restart broker $broker on $(instance "$broker") with the new compose file." ;;
       grant) plan_step "Update the users and ACLs on broker $broker, without a restart." ;;
     esac
+    if [ "$action" ]; then plan_node_acl_risks "$(instances id "broker=$broker" state=running)"; fi
     if [[ $action != replace && $action != restart ]]; then continue; fi
     plan_compose_changes "$broker"
     if [[ $STAGE_NAME = add-nodes ]] && ! is_stage 'done'; then
@@ -139,6 +145,10 @@ rollback_advice() {
     return
   fi
   local undo='revert the profile'
+  if [[ $STAGE_NAME = upgrade-release && $REQUIRES = *metadata:kraft* ]] && ! is_stage 'done'; then
+    echo "The roll stopped at broker $1; check $self status. Fix that broker and run $self roll again, or see \"Abandon an upgrade\" in docs/change.md."
+    return
+  fi
   if [ "$new_image" ]; then undo="set instance.image to $(instances image "broker=$1" | first) in the profile"; fi
   echo "The roll stopped at broker $1; check $self status. To go back, $undo, render, and run $self roll." \
     "Do this soon: until then, any replacement instance gets the new configuration."

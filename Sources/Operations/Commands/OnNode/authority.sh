@@ -68,11 +68,16 @@ select_pem() {
     }'
 }
 
-# restart_with_ca HASH: restarts the containers, unless they have already loaded the CA certificates with this hash.
-restart_with_ca() {
+# has_loaded_ca HASH: whether the node trusts the CA certificates with this hash and no others, and its broker has started since.
+has_loaded_ca() {
   local keys=/etc/kafka-node/keys started
   started=$(date -d "$(docker inspect -f '{{.State.StartedAt}}' broker)" +%s)
-  if [ "$(sha256sum < $keys/ca.pem)" = "$1  -" ] && ((started >= $(awk 'NR == 1 {print $1}' $keys/ends))); then return; fi
+  [ "$(sha256sum < $keys/ca.pem)" = "$1  -" ] && ((started >= $(awk 'NR == 1 {print $1}' $keys/ends) + 0))
+}
+
+# restart_with_ca HASH
+restart_with_ca() {
+  if has_loaded_ca "$1"; then return; fi
   systemctl restart kafka-node || return
   echo restarted
 }

@@ -7,6 +7,12 @@ describe_files() {
   grep -s '^user ' /etc/kafka-node/acls || true
 }
 
+# Fails if the broker has never been started on this instance.
+print_running_compose_file() { docker inspect broker > /dev/null && cat /etc/kafka-node/docker-compose.yml; }
+
+# Only these two errors of Docker's daemon say that the broker is down. Any other leaves it open.
+is_broker_stopped() { [[ $(docker exec broker true 2>&1) =~ is\ not\ running|No\ such\ container ]]; }
+
 # Prints "BROKER TOPIC-PARTITION" for each partition that has one replica.
 list_single_replicas() {
   topics --describe | awk -F'\t' '/Partition: / && $5 ~ /^Replicas: [0-9]+$/ {print substr($5, 11), substr($2, 8) "-" substr($3, 12)}'

@@ -15,8 +15,35 @@ plan_dns() {
     host=$(node "$broker" host)
     old=$(dns_record "$host")
     new=$(instances address "broker=$broker" "broker!=$1" | first)
-    [[ $new && $new = "$old" ]] || plan_action overwrite "$host" "Set the DNS record $host: ${old:-none} → ${new:-the address of the new instance}."
+    if [[ $new && $new = "$old" ]]; then continue; fi
+    plan_action overwrite "$host" "Set the DNS record $host: ${old:-none} → ${new:-the address of the new instance}."
+    if [ "$old" ] && ! is_own_address "$old"; then
+      plan_step "$host does not point to this cluster. Whoever uses $old by that name will connect to broker $broker instead."
+      plan_question "Overwrite the DNS record $host?"
+    fi
   done
+}
+
+# is_own_address ADDRESS: whether an instance of the cluster has it, or may have had it. EC2 forgets the address of a terminated instance,
+# so that is any unused address of the VPC, if the cluster has been launched.
+is_own_address() {
+  local blocks users
+  if [ "$(instances id "address=$1")" ]; then return; fi
+  [[ $1 != *' '* && ($DATA_VOLUMES$INSTANCES || -e launched-in) ]] || return
+  blocks=$(vpc_cidr_blocks "$dns_vpc") || exit
+  is_in_blocks "$1" "$blocks" || return
+  # dns_record has looked for instances, but not for load balancers, databases and endpoints.
+  users=$(aws ec2 describe-network-interfaces --filters "Name=private-ip-address,Values=$1" "Name=vpc-id,Values=$dns_vpc" \
+    --query "NetworkInterfaces[?!(Attachment.InstanceId) && !(TagSet[?Key=='kafka-cluster' && Value=='$CLUSTER'])].[NetworkInterfaceId]") || exit
+  [ -z "$users" ]
+}
+
+# is_in_blocks ADDRESS CIDR_BLOCKS
+is_in_blocks() {
+  printf '%s\n' "$1" $2 | awk -F '[./]' '{ number = (($1 * 256 + $2) * 256 + $3) * 256 + $4 }
+    NR == 1 { address = number }
+    NR > 1 && number <= address && address < number + 2 ^ (32 - $5) { is_inside = 1 }
+    END { exit !is_inside }'
 }
 
 # Sets `dns_vpc` to the brokers' VPC, and `dns_zone` to its private hosted zone for their domain, if there is one.
@@ -66,7 +93,7 @@ write_record() {
 dns_record() {
   local old other
   old=$(aws route53 list-resource-record-sets --hosted-zone-id "$dns_zone" \
-    --query "ResourceRecordSets[?Name=='$1.' && Type=='A'].not_null(ResourceRecords[].Value, [AliasTarget.DNSName])[]" | xargs) || exit
+    --query "ResourceRecordSets[?Name=='$1.' && contains(['A', 'CNAME'], Type)].not_null(ResourceRecords[].Value, [AliasTarget.DNSName])[]" | xargs) || exit
   [[ $old != *[a-z]* ]] || fail "$1 is an alias of $old. Choose different host names in the profile."
   if [ "$old" ] && [ -z "$(instances id "address=$old")" ]; then
     other=$(aws ec2 describe-instances --filters "Name=private-ip-address,Values=${old// /,}" --query "Reservations[].Instances[?

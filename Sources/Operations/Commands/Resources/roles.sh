@@ -10,6 +10,8 @@ plan_roles() {
     if has_role "$role"; then
       deployed=$(boot_policy "$role")
       plan_change "Set the policy of the IAM role and instance profile $role to $policy" "$deployed" "$(print_policy "$policy")"
+      deployed=${POLICIES:+$(aws iam list-attached-role-policies --role-name "$role" --query 'AttachedPolicies[].[PolicyArn]')}
+      plan_policy_risks "$deployed"
     else
       plan_step "Create the IAM role and instance profile $role, with the policy $policy."
     fi

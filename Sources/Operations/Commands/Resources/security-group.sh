@@ -11,6 +11,7 @@ plan_security_group() {
   security_group=${security_group:-$(find_security_group)} missing_rules=''
   if [ "$security_group" ]; then rules=$(list_rules); else plan_step "Create the security group kafka-$CLUSTER."; fi
   while read -r kind ports; do
+    if [ "$kind" = here ] && ! needs_ssh; then continue; fi
     sources=$(rule_sources "$kind" "$(select_rows 'port source' source "port=$ports" source!=nodes <<< "$rules")")
     if [ "$kind" = here ]; then own_address=$sources; fi
     for source in $sources; do
@@ -20,9 +21,18 @@ plan_security_group() {
 checkip.amazonaws.com reports as the address of this machine}."
       for port in $missing; do missing_rules+="$port $source ${own_address:+cluster.sh}"$'\n'; done
       if [ "$security_group" ]; then pause=20; fi
+      if [[ $security_group && $kind != nodes && $kind != here ]]; then mark_plan_risky; fi
     done
   done <<< "$RULES"
   plan_ssh_removal "$rules" "$own_address"
+}
+
+# Whether this script must reach the nodes over SSH. If AWS denies Systems Manager, that needs the user's consent (see run_ssh).
+needs_ssh() {
+  local running
+  running=$(instances id state=running | xargs)
+  if [ -z "$running" ]; then return; fi
+  ! has_agent $running && [[ ! -s $scratch/${running%% *}.denied || ${USE_SSH-} ]]
 }
 
 # Prints "PORT SOURCE DESCRIPTION" for each rule of one TCP port.
@@ -47,11 +57,10 @@ rule_sources() {
   esac
 }
 
-# plan_ssh_removal RULES OWN_ADDRESS: this script's rules have the description cluster.sh. Earlier versions of it gave them none.
+# plan_ssh_removal RULES OWN_ADDRESS: only a rule with the description cluster.sh is this script's.
 plan_ssh_removal() {
-  local source description=cluster.sh
-  if [[ $2 && $1 != *' cluster.sh'* ]]; then description=None; fi
-  for source in $(select_rows 'port source description' source port=22 "description=$description" "source!=$2 $RULES" <<< "$1"); do
+  local source
+  for source in $(awk 'NF == 3' <<< "$1" | select_rows 'port source description' source port=22 description=cluster.sh "source!=$2 $RULES"); do
     [[ $source != */32 ]] || plan_action revoke "$source" "Close port 22 of the security group $security_group to the earlier address $source."
   done
 }

@@ -60,6 +60,8 @@ rotate_ca() {
       fail "broker $broker did not load the new CA, so step $step is incomplete. Run this command again when it is reachable."
     if [ "$restarted" ]; then log "Broker $broker: restarting"; fi
     wait_healthy
+    call_node "$instance" has_loaded_ca "$hash" || fail "broker $broker does not trust exactly the stored CA certificates, so step $step is" \
+      "incomplete. $DEFAULT_ADVICE"
   done
   if ((step < 3)); then
     edit_ca write_rotation_step "$((step + 1)) next"

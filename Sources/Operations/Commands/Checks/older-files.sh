@@ -1,0 +1,152 @@
+# Asks before older files lose data or widen access.
+# plan_risk SENTENCE...: like plan_step, for a consequence that can lose data or widen access.
+plan_risk() {
+  plan_step "$@"
+  mark_plan_risky
+}
+
+mark_plan_risky() { if [ "$INSTANCES" ]; then : > "$scratch/plan/risky"; fi; }
+
+# plan_risks SENTENCES: one on each line.
+plan_risks() {
+  local sentence
+  while read -r sentence; do
+    if [ "$sentence" ]; then plan_risk "$sentence"; fi
+  done <<< "$1"
+}
+
+# Whoever rendered over the deployed files has seen the change in render's warnings. Other files may undo a change that nobody here has seen.
+plan_older_files() {
+  if [ ! -e "$scratch/plan/risky" ] || are_files_current; then return; fi
+  plan_step "These files are neither the deployed ones nor rendered over them, so they may undo somebody else's change. Did you run git pull?"
+  plan_question "The plan can lose data or widen access. Apply it from these files?"
+}
+
+# was_rendered_here HASH: Lineage.swift lists the hashes of the files that this directory held before.
+was_rendered_here() { [[ " $EARLIER_USER_DATA " = *" $1 "* ]]; }
+
+are_files_current() {
+  local broker=${BROKERS%% *} hash
+  is_user_data_descended "$broker" || return
+  if [ "${deployed_template-}" ]; then
+    hash=$(hash_text <<< "$deployed_template")
+    [ "$hash" = "$(hash_text < cloudformation.yaml)" ] || was_rendered_here "$hash" || return
+  fi
+  # plan_compose_changes has saved the file that runs, which somebody may have installed by hand.
+  if [ -s "$scratch/compose-$broker" ]; then
+    hash=$(hash_text < "$scratch/compose-$broker")
+    is_accepted "$broker" docker-compose.yml "$hash" || was_rendered_here "$hash"
+  fi
+}
+
+# is_user_data_descended BROKER: whether its launch template has the rendered user-data, or user-data that this was rendered over.
+is_user_data_descended() {
+  local template version own deployed versions data
+  own=$(hash_user_data < "$(node "$1" directory)/user-data.yaml")
+  deployed=$(deployed_user_data "$1" | hash_user_data) || exit
+  if [ "$deployed" = "$own" ]; then return; fi
+  was_rendered_here "$deployed" || return
+  if was_rendered_here "$own"; then return; fi
+  # The files look like the next step. But if an earlier version has them, somebody has deployed them and gone back since.
+  read -r template version <<< "$(next_template "$1")"
+  versions=$(describe_template "$template" '' 'LaunchTemplateData.[UserData]') || exit
+  for data in $versions; do
+    [ "$(decode_user_data <<< "$data" | hash_user_data)" != "$own" ] || return
+  done
+}
+
+# deployed_user_data BROKER: prints what its next instance would get, or nothing if it has no launch template.
+deployed_user_data() {
+  local row
+  row=$(next_template "$1") || exit
+  if [ "$row" ]; then describe_template $row 'LaunchTemplateData.[UserData]' | decode_user_data; fi
+}
+
+# Plans the consequences of new launch templates, which any replacement instance would have.
+plan_deployment_risks() {
+  local broker=${BROKERS%% *} data acls
+  if [ -z "$INSTANCES" ] || is_approved; then return; fi
+  data=$(deployed_user_data "$broker") || exit
+  if [ "$(hash_user_data <<< "$data")" = "$(hash_user_data < "$(node "$broker" directory)/user-data.yaml")" ]; then return; fi
+  plan_broker_risks "$broker" "$(embedded_compose_file "$broker" <<< "$data")"
+  # The list may be in the bundle.
+  acls=$(embedded_file acls <<< "$data")
+  if [ "$acls" ]; then plan_acl_risks "$acls"; else plan_node_acl_risks "$(instances id state=running | first)"; fi
+}
+
+# plan_node_acl_risks INSTANCE
+plan_node_acl_risks() {
+  if [[ $1 && -e acls ]]; then plan_acl_risks "$(time_limit=$(at_most 30) call_node "$1" cat /etc/kafka-node/acls 2> /dev/null)"; fi
+}
+
+# plan_acl_risks OLD_LIST: a cluster without a list has no ACLs, so any list narrows access.
+plan_acl_risks() {
+  local users
+  if [[ -z $1 || ! -e acls ]]; then return; fi
+  users=$(tr -d '\r' < acls | awk 'NR == FNR {old[$0]; next} !($0 in old) && /^(user|--allow-principal) / {print $2}' <(echo "$1") - |
+    sed -E 's/^User:(CN=)?//' | sort -u | paste -sd ' ' -)
+  if [ "$users" ]; then plan_risk "These users GET ACCESS that they do not have now: $users."; fi
+}
+
+# plan_broker_risks BROKER OLD_COMPOSE_FILE: the defaults and their precedence are from the Kafka documentation, "Broker Configs".
+plan_broker_risks() {
+  local old
+  old=$(broker_settings <<< "$2")
+  if [ -z "$old" ]; then return; fi
+  plan_risks "$(broker_settings < "broker-$1/docker-compose.yml" | awk -F '\t' '
+    function value(settings, name, default_value) { return name in settings ? settings[name] : default_value }
+    function limit(amount) { return amount < 0 ? UNLIMITED : amount }
+    function retention(settings) {
+      if ("LOG_RETENTION_MS" in settings) return limit(settings["LOG_RETENTION_MS"] / 60000)
+      return limit(value(settings, "LOG_RETENTION_MINUTES", value(settings, "LOG_RETENTION_HOURS", 168) * 60) + 0)
+    }
+    function duration(minutes) {
+      if (minutes == UNLIMITED) return "an unlimited time"
+      unit = minutes % 1440 == 0 ? 1440 : minutes % 60 == 0 ? 60 : 1
+      return minutes / unit (unit == 1440 ? " day" : unit == 60 ? " hour" : " minute") (minutes == unit ? "" : "s")
+    }
+    function has_policy(settings, name) { return value(settings, "LOG_CLEANUP_POLICY", "delete") ~ name }
+    function admits_anybody(settings) {
+      if (!("AUTHORIZER_CLASS_NAME" in settings)) return 1
+      return value(settings, "SUPER_USERS") ~ /ANONYMOUS/ || value(settings, "ALLOW_EVERYONE_IF_NO_ACL_FOUND") == "true"
+    }
+    function is_lower(name, default_value) {
+      before = limit(value(old, name, default_value) + 0); after = limit(value(new, name, default_value) + 0)
+      return after < before
+    }
+    function is_turned_on(name, default_value) { return value(old, name, default_value) != "true" && value(new, name, default_value) == "true" }
+    function deletes(what) { print "Kafka will DELETE " what ", in every topic that does not override this." }
+    NR == FNR { old[$1] = $2; next }
+    { new[$1] = $2 }
+    END {
+      UNLIMITED = 2 ^ 63
+      if (has_policy(new, "delete") && !has_policy(old, "delete")) deletes("old records, where it now keeps the latest record of each key")
+      if (has_policy(new, "compact") && !has_policy(old, "compact")) deletes("all but the latest record of each key")
+      if (has_policy(new, "delete") && retention(new) < retention(old))
+        deletes("records older than " duration(retention(new)) ", which it now keeps for " duration(retention(old)))
+      if (has_policy(new, "delete") && is_lower("LOG_RETENTION_BYTES", -1))
+        deletes("the oldest records of a partition that is larger than " new["LOG_RETENTION_BYTES"] " bytes")
+      if (is_lower("OFFSETS_RETENTION_MINUTES", 10080))
+        print "Kafka will DELETE the offsets of an idle consumer group after " duration(after) " instead of " duration(before) "."
+      if (is_lower("MIN_INSYNC_REPLICAS", 1)) print "A failure can LOSE more records: a write will need " after " instead of " before " replicas."
+      if (is_lower("DEFAULT_REPLICATION_FACTOR", 1)) print "A failure can LOSE more records: a new topic gets " after " instead of " before " replicas."
+      if (is_turned_on("UNCLEAN_LEADER_ELECTION_ENABLE", "false")) print "A replica that is not in sync can become the leader, and LOSE records."
+      if (is_turned_on("DELETE_TOPIC_ENABLE", "true")) print "Clients will be able to DELETE topics."
+      if (admits_anybody(new) && !admits_anybody(old)) print "Clients GET ACCESS without an ACL."
+      for (i = split(value(new, "SUPER_USERS"), users, ";"); i && !admits_anybody(old); i--)
+        if (!index(";" value(old, "SUPER_USERS") ";", ";" users[i] ";")) print users[i] " GETS ACCESS to everything, as a super user."
+    }' <(echo "$old") -)"
+}
+
+# plan_backup_days OLD_DAYS
+plan_backup_days() {
+  if [[ $1 && $BACKUP_DAYS ]] && (($1 > BACKUP_DAYS)); then plan_risk "DELETE backups after $BACKUP_DAYS days instead of $1."; fi
+}
+
+# plan_policy_risks ATTACHED: ATTACHED is a text with the ARNs of the managed policies that the nodes have.
+plan_policy_risks() {
+  local arn
+  for arn in $POLICIES; do
+    grep -oE 'arn:[A-Za-z0-9:/+=.@_-]+' <<< "$1" | grep -xF -e "$arn" > /dev/null || plan_risk "The nodes GET ACCESS to AWS through the policy $arn."
+  done
+}

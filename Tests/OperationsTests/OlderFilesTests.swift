@@ -1,0 +1,113 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// `cluster.sh` from a checkout that lacks somebody else's change.
+extension ClusterScriptTests {
+  /// `keep` copies the files, and `stale` runs the copy and prints whether it asked.
+  private static let stale = """
+    keep() { rm -rf stale && mkdir stale && cp -r output/$CLUSTER stale; }
+    stale() {
+      cp output/$CLUSTER/launched-in stale/$CLUSTER
+      if [ -e output/$CLUSTER/terraform ]; then cp output/$CLUSTER/terraform/terraform.tfstate stale/$CLUSTER/terraform; fi
+      stale/$CLUSTER/cluster.sh "$@" > /dev/null 2> lab/stale < /dev/null || true
+      grep -oE '(Kafka will |These users |The nodes )?(OPEN|DELETE|GET ACCESS) [^,]*|Apply it from these files|EBS cannot shrink it' lab/stale |
+        sed 's/ of the security group [^ ]*//' | LC_ALL=C sort || echo "no question: $(tail -n 1 lab/stale)"
+    }
+    """
+
+  private static let tracked = hasTerraform ? ["cloudformation", "terraform"] : ["cloudformation"]
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `older files ask before a shorter retention, even if they were once the next step, and current files do not`()
+    throws
+  {
+    let outcome = try runLaunched(
+      """
+      \(Self.stale)
+      draw --set broker.log.retention.hours=24
+      cluster roll
+      grep -c 'DELETE records older than 1 day, which it now keeps for 7 days' lab/said
+      keep
+      draw
+      cluster roll
+      stale launch --no-wait
+      stale roll
+      { grep -l RETENTION_HOURS lab/i-*/docker-compose.yml || true; } | wc -l
+      stale roll --yes > /dev/null
+      grep -l RETENTION_HOURS lab/i-*/docker-compose.yml | wc -l
+      """
+    )
+    let (done, asked) = (
+      "All brokers are up to date.\n", "Apply it from these files\nKafka will DELETE records older than 1 day\n"
+    )
+    #expect(outcome.output == "\(done)1\n\(done)\(asked)\(asked)0\n3\n", "\(outcome.errors)")
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS), arguments: tracked)
+  func `older files ask before they open a port or attach a policy, and never shrink a volume`(form: String) throws {
+    let outcome = try run(
+      """
+      \(Self.stale)
+      cluster launch --no-wait
+      cp -r output launched
+      draw --set 'network.clients=[10.99.0.0/16]' --set 'instance.policies=[CloudWatchAgentServerPolicy]' --set broker.num.io.threads=9
+      keep
+      rm -r output && mv launched output
+      draw --set broker.num.io.threads=10
+      cluster launch --no-wait
+      stale launch --no-wait | grep -v 'port [^9]'
+      draw --set data.volume.size=200
+      cluster launch --no-wait
+      stale launch --no-wait --yes
+      """,
+      "older-\(form)",
+      "delivery: [\(form)]\n" + (form == "terraform" ? "route53: {zone_id: Z0123456789}" : "")
+    )
+    #expect(
+      outcome.output == """
+        Apply it from these files
+        OPEN port 9092 to 10.99.0.0/16.
+        The nodes GET ACCESS to AWS through the policy arn:aws:iam::aws:policy/CloudWatchAgentServerPolicy.
+        EBS cannot shrink it
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(arguments: [
+    ("", "LOG_RETENTION_MS: 3600000", "records older than 1 hour, which it now keeps for 7 days"),
+    (
+      "LOG_RETENTION_MS: '-1'", "LOG_RETENTION_HOURS: 720",
+      "older than 30 days, which it now keeps for an unlimited time"
+    ),
+    ("LOG_RETENTION_HOURS: 1", "LOG_RETENTION_MINUTES: 90", ""),
+    ("", "LOG_RETENTION_BYTES: 5000000000", "larger than 5000000000 bytes"),
+    ("LOG_CLEANUP_POLICY: compact", "", "old records, where it now keeps the latest"),
+    ("", "LOG_CLEANUP_POLICY: compact,delete", "all but the latest record"),
+    ("OFFSETS_RETENTION_MINUTES: 43200", "", "after 7 days instead of 30 days"),
+    ("MIN_INSYNC_REPLICAS: 2", "", "a write will need 1 instead of 2"),
+    ("", "MIN_INSYNC_REPLICAS: 2", ""),
+    ("", "UNCLEAN_LEADER_ELECTION_ENABLE: 'true'", "not in sync can become the leader"),
+    ("AUTHORIZER_CLASS_NAME: a", "", "GET ACCESS without an ACL"),
+    ("AUTHORIZER_CLASS_NAME: a", "AUTHORIZER_CLASS_NAME: a\n      KAFKA_SUPER_USERS: User:b", "User:b GETS ACCESS"),
+    ("", "AUTHORIZER_CLASS_NAME: a\n      KAFKA_SUPER_USERS: User:b", ""),
+  ])
+  func `the plan states the consequence of a broker setting`(old: String, new: String, words: String) throws {
+    let scratch = try Scratch()
+    for (path, setting) in [("old.yml", old), ("broker-1/docker-compose.yml", new)] {
+      let line = setting.isEmpty ? "KAFKA_NODE_ID: 1" : "KAFKA_\(setting)"
+      try scratch.write("services:\n  broker:\n    environment:\n      \(line)\n", to: path)
+    }
+    let outcome = try scratch.shell(
+      """
+      for part in differences older-files; do . '\(Scratch.checkout.path)'/Sources/Operations/Commands/*/$part.sh; done
+      plan_risk() { echo "$*"; }
+      plan_broker_risks 1 "$(< old.yml)"
+      """
+    )
+    #expect(outcome.output.count { $0 == "\n" } == (words.isEmpty ? 0 : 1) && outcome.errors.isEmpty, "\(outcome)")
+    #expect(words.isEmpty || outcome.output.contains(words), "\(outcome.output)")
+  }
+}
