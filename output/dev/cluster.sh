@@ -1436,8 +1436,8 @@ read_state() {
       own = (number[1] < 7 ? 2 : 3) "." (number[2] + (number[1] == 6 ? 6 : 0))
       if (match(setting["INTER_BROKER_PROTOCOL_VERSION"], /^[0-9]+\.[0-9]+/)) protocol = substr(setting["INTER_BROKER_PROTOCOL_VERSION"], 1, RLENGTH)
       metadata = !("PROCESS_ROLES" in setting) ? "zookeeper" : setting["PROCESS_ROLES"] == "broker" ? "kraft-isolated" : "kraft-combined"
-      if (setting["SSL_KEYSTORE_LOCATION"] !~ /^\/etc\/kafka\/secrets/) security = "off"
-      else if (setting["SUPER_USERS"] !~ /ANONYMOUS/) security = "on"
+      if (setting["SSL_KEYSTORE_LOCATION"] !~ "^/etc/kafka/secrets") security = "off"
+      else if (setting["SUPER_USERS"] !~ "ANONYMOUS") security = "on"
       else if (index("," setting["LISTENER_SECURITY_PROTOCOL_MAP"], "," setting["INTER_BROKER_LISTENER_NAME"] ":SSL")) security = "plaintext-clients"
       else security = "plaintext-everybody"
       printf "release:%s/protocol:%s/metadata:%s/security:%s", release, (protocol == own ? "" : protocol), metadata, security
@@ -1556,7 +1556,7 @@ plan_broker_risks() {
     function has_policy(settings, name) { return value(settings, "LOG_CLEANUP_POLICY", "delete") ~ name }
     function admits_anybody(settings) {
       if (!("AUTHORIZER_CLASS_NAME" in settings)) return 1
-      return value(settings, "SUPER_USERS") ~ /ANONYMOUS/ || value(settings, "ALLOW_EVERYONE_IF_NO_ACL_FOUND") == "true"
+      return value(settings, "SUPER_USERS") ~ "ANONYMOUS" || value(settings, "ALLOW_EVERYONE_IF_NO_ACL_FOUND") == "true"
     }
     function is_lower(name, default_value) {
       before = limit(value(old, name, default_value) + 0); after = limit(value(new, name, default_value) + 0)

@@ -28,7 +28,7 @@ import Testing
       profile("shop", release: "8.1.0", ""),
       #"for _ in 1 2; do sed -Ei '/"(requires|deploys_over)"/d' output/shop/cluster.json; render --set release=8.2.0; states; done"#
     )
-    #expect(output.replacing("release:", with: "") == "8.2 over 8.1\n8.2 over 8.2/* 8.[0-2]/* [0-7].*\n")
+    #expect(output.replacing("release:", with: "") == "8.2 over 8.1\n8.2 over 8.[0-2]/* [0-7].*\n")
   }
 
   @Test func `a draft keeps a removed block for each Terraform volume that it drops`() throws {

@@ -108,7 +108,7 @@ plan_broker_risks() {
     function has_policy(settings, name) { return value(settings, "LOG_CLEANUP_POLICY", "delete") ~ name }
     function admits_anybody(settings) {
       if (!("AUTHORIZER_CLASS_NAME" in settings)) return 1
-      return value(settings, "SUPER_USERS") ~ /ANONYMOUS/ || value(settings, "ALLOW_EVERYONE_IF_NO_ACL_FOUND") == "true"
+      return value(settings, "SUPER_USERS") ~ "ANONYMOUS" || value(settings, "ALLOW_EVERYONE_IF_NO_ACL_FOUND") == "true"
     }
     function is_lower(name, default_value) {
       before = limit(value(old, name, default_value) + 0); after = limit(value(new, name, default_value) + 0)
