@@ -5,7 +5,7 @@ plan_risk() {
   mark_plan_risky
 }
 
-mark_plan_risky() { if [ "$INSTANCES" ]; then : > "$scratch/plan/risky"; fi; }
+mark_plan_risky() { if [ "$INSTANCES$DATA_VOLUMES" ]; then : > "$scratch/plan/risky"; fi; }
 
 # plan_risks SENTENCES: one on each line.
 plan_risks() {
@@ -18,7 +18,7 @@ plan_risks() {
 # Whoever rendered over the deployed files has seen the change in render's warnings. Other files may undo a change that nobody here has seen.
 plan_older_files() {
   if [ ! -e "$scratch/plan/risky" ] || are_files_current; then return; fi
-  plan_step "These files are neither the deployed ones nor rendered over them, so they may undo somebody else's change. Did you run git pull?"
+  plan_step "These files are not based on what is deployed, so they may undo somebody else's change. Did you run git pull?"
   plan_question "The plan can lose data or widen access. Apply it from these files?"
 }
 
@@ -76,7 +76,13 @@ plan_deployment_risks() {
 
 # plan_node_acl_risks INSTANCE
 plan_node_acl_risks() {
-  if [[ $1 && -e acls ]]; then plan_acl_risks "$(time_limit=$(at_most 30) call_node "$1" cat /etc/kafka-node/acls 2> /dev/null)"; fi
+  local old
+  if [[ -z $1 || ! -e acls ]]; then return; fi
+  if old=$(time_limit=$(at_most 30) call_node "$1" print_acls 2> /dev/null); then
+    plan_acl_risks "$old"
+  else
+    plan_risk "The users and ACLs on $1 cannot be read, so this plan does not show who gets access."
+  fi
 }
 
 # plan_acl_risks OLD_LIST: a cluster without a list has no ACLs, so any list narrows access.

@@ -20,13 +20,19 @@ is_deployable_over() {
 
 # check_nodes TAG: TAG is None if the volumes have none.
 check_nodes() {
-  local broker instance file is_answered=''
+  local broker instance file is_answered='' silent=''
   while read -r -u 3 broker instance; do
     if [ "$instance" ] && file=$(time_limit=$(at_most 30) call_node "$instance" print_running_compose_file 2> /dev/null) && [ "$file" ]; then
       is_answered=yes
       check_state "$(node_state "$broker" "$1" "$file")" "broker $broker"
+    else
+      silent+=" $broker"
     fi
   done 3<<< "$(instances broker,id "broker=$BROKERS" state=running)"
+  if [[ $is_answered && $silent && $1 != None ]]; then
+    plan_step "The tag kafka-requires is $1, and broker$silent cannot show whether it has run with those settings."
+    plan_question "Continue as if it had not? If unsure, answer no."
+  fi
   if [ "$is_answered" ]; then return; fi
   if [ "$1" = None ]; then check_launched_state; else check_state "$1" "the data on $(volumes id "requires=$1" | xargs)"; fi
 }
@@ -43,7 +49,7 @@ check_launched_state() {
   release=$(state_field release "$state")
   is_earlier_or_same_release "$release" "${RELEASE%.*}" || refuse_files "$state" "the user-data of $instance"
   plan_step "No node responds, and the user-data of $instance $(describe_mismatch "$state"). render has not checked that change."
-  plan_question "Have the brokers been changed to fit the rendered files?"
+  plan_question "Do the brokers already run the settings of the rendered files? If unsure, answer no."
 }
 
 is_earlier_or_same_release() { [ "$(printf '%s\n' "$1" "$2" | sort -t . -k 1,1n -k 2,2n | tail -n 1)" = "$2" ]; }
@@ -60,7 +66,8 @@ check_state() {
     log "To change the security of all nodes at once, first stop Kafka on each: $self shell BROKER sudo kafka-node stop"
     refuse_files "$1" "$2"
   fi
-  plan_step "Kafka is stopped on every node, so its security changes all at once: $old → $new."
+  plan_step "No broker is running, so security changes all at once: $old → $new."
+  if [[ $old != off && $new != on ]]; then plan_risk "Clients GET ACCESS without an ACL."; fi
 }
 
 is_kafka_stopped() {

@@ -121,7 +121,7 @@ check_volume_updates() {
     if [ -z "$new" ]; then continue; fi
     [ "$(property Size <<< "$old")" = "$(property Size <<< "$new")" ] || check_not_shrunk "$id" "$(volumes size "id=$id")"
     [ "$(property 'Encrypted|KmsKeyId' <<< "$old")" = "$(property 'Encrypted|KmsKeyId' <<< "$new")" ] ||
-      fail "EBS cannot change the encryption of $id, so nothing was changed. Restore data.volume.encrypted and kms_key in the profile."
+      fail "EBS cannot change the encryption of $id, so nothing was changed. Set data.volume.encrypted and kms_key back to their previous values."
   done <<< "$resources"
 }
 
@@ -133,7 +133,9 @@ plan_template_risks() {
   plan_risks "$(list_openings < cloudformation.yaml | grep -vxF -f <(list_openings <<< "$deployed_template" && echo none))"
   plan_backup_days "$(definition Backup <<< "$deployed_template" | flatten | property PolicyDetails.Schedules.RetainRule.Interval)"
   plan_policy_risks "$deployed_template"
-  if [[ $deployed_template = *PermissionsBoundary:* && -z $BOUNDARY ]]; then plan_risk "The IAM roles GET ACCESS beyond their permissions boundary."; fi
+  if [[ $deployed_template = *PermissionsBoundary:* && (-z $BOUNDARY || $deployed_template != *"$BOUNDARY"*) ]]; then
+    plan_risk "The IAM roles can GET ACCESS beyond their current permissions boundary."
+  fi
 }
 
 # Prints a sentence for each CIDR block that the security group of the template on standard input admits.

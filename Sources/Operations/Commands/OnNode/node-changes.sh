@@ -10,6 +10,8 @@ describe_files() {
 # Fails if the broker has never been started on this instance.
 print_running_compose_file() { docker inspect broker > /dev/null && cat /etc/kafka-node/docker-compose.yml; }
 
+print_acls() { if [ -e /etc/kafka-node/acls ]; then cat /etc/kafka-node/acls; fi; }
+
 # Only these two errors of Docker's daemon say that the broker is down. Any other leaves it open.
 is_broker_stopped() { [[ $(docker exec broker true 2>&1) =~ is\ not\ running|No\ such\ container ]]; }
 
@@ -37,6 +39,8 @@ install_files() {
   local files file errors status=0
   trap '' HUP PIPE
   cd /etc/kafka-node || return
+  # An interrupted roll may have left a file that this one has not planned.
+  if [ "$1" != restart_kafka ]; then rm -f docker-compose.yml.new; fi
   files=$(for file in docker-compose.yml acls; do if [ -e $file.new ]; then echo $file; fi; done)
   for file in $files; do cp -p $file $file.old && cat $file.new > $file || return; done
   errors=$("$@" 2>&1) || status=1

@@ -28,13 +28,15 @@ plan_dns() {
 # so that is any unused address of the VPC, if the cluster has been launched.
 is_own_address() {
   local blocks users
+  [[ $1 != *' '* ]] || return
   if [ "$(instances id "address=$1")" ]; then return; fi
-  [[ $1 != *' '* && ($DATA_VOLUMES$INSTANCES || -e launched-in) ]] || return
+  [[ $DATA_VOLUMES$INSTANCES || -e launched-in ]] || return
   blocks=$(vpc_cidr_blocks "$dns_vpc") || exit
   is_in_blocks "$1" "$blocks" || return
-  # dns_record has looked for instances, but not for load balancers, databases and endpoints.
-  users=$(aws ec2 describe-network-interfaces --filters "Name=private-ip-address,Values=$1" "Name=vpc-id,Values=$dns_vpc" \
-    --query "NetworkInterfaces[?!(Attachment.InstanceId) && !(TagSet[?Key=='kafka-cluster' && Value=='$CLUSTER'])].[NetworkInterfaceId]") || exit
+  # dns_record has looked at the primary addresses of instances, but not at others, such as those of load balancers and pods.
+  users=$(aws ec2 describe-network-interfaces --filters "Name=vpc-id,Values=$dns_vpc" --query "NetworkInterfaces[?
+    contains(PrivateIpAddresses[].PrivateIpAddress, '$1') && !(Attachment.InstanceId && PrivateIpAddress == '$1') &&
+    !(TagSet[?Key=='kafka-cluster' && Value=='$CLUSTER'])].[NetworkInterfaceId]") || exit
   [ -z "$users" ]
 }
 

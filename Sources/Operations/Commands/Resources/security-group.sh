@@ -32,7 +32,7 @@ needs_ssh() {
   local running
   running=$(instances id state=running | xargs)
   if [ -z "$running" ]; then return; fi
-  ! has_agent $running && [[ ! -s $scratch/${running%% *}.denied || ${USE_SSH-} ]]
+  ! has_agent $running && { [ "${USE_SSH-}" ] || ! grep -qs AccessDenied "$scratch/${running%% *}.denied"; }
 }
 
 # Prints "PORT SOURCE DESCRIPTION" for each rule of one TCP port.

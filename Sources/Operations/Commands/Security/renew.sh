@@ -69,7 +69,9 @@ rotate_ca() {
     if [ "$CLIENT_MECHANISM" = SCRAM-SHA-512 ]; then for broker in $BROKERS; do run_step "$broker" new-passwords; done; fi
     edit_ca write_rotation_step ''
   fi
-  verify is_rotated "$((step % 3 + 1)) next" "$hash"
+  # From here on, running this command again would start the next step.
+  resume="give the clients their new ${needs[step]} before you run this command again, because step $step is complete"
+  verify --advice "To continue, $resume." is_rotated "$((step % 3 + 1)) next" "$hash"
   log "Step $step of 3 is complete. Give the clients their new ${needs[step]} ($self connect USER)."
   ((step == 3)) || log "Then run this command again."
 }
