@@ -3,7 +3,7 @@ import CZlib
 /// Compresses bytes in gzip format (RFC 1952).
 ///
 /// The header has no file name or timestamp, so the same input always gives the same output.
-package func gzip(_ bytes: [UInt8], isOneLanguage: Bool = false) -> [UInt8] {
+package func gzip(_ bytes: [UInt8], usesLargeBlocks: Bool = false) -> [UInt8] {
   var stream = unsafe z_stream()
   // Use a window size of 15 bits. Adding 16 tells zlib to write the gzip format (zlib manual, deflateInit2).
   // Memory level 6 ends blocks earlier, so that YAML and shell code each get their own Huffman codes.
@@ -12,7 +12,7 @@ package func gzip(_ bytes: [UInt8], isOneLanguage: Bool = false) -> [UInt8] {
     Z_BEST_COMPRESSION,
     Z_DEFLATED,
     15 + 16,
-    isOneLanguage ? 9 : 6,
+    usesLargeBlocks ? 9 : 6,
     Z_DEFAULT_STRATEGY,
     ZLIB_VERSION,
     Int32(MemoryLayout<z_stream>.size)

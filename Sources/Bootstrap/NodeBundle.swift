@@ -45,7 +45,7 @@ package struct NodeBundle: Sendable {
 
   /// The parameters that hold the bundle, as gzip in base64.
   package var parameters: [(name: String, value: String)] {
-    let encoded = Array(base64(gzip(Array(text.utf8), isOneLanguage: true)).utf8)
+    let encoded = Array(base64(gzip(Array(text.utf8), usesLargeBlocks: true)).utf8)
     return stride(from: 0, to: encoded.count, by: Self.partLength).enumerated().map { index, start in
       ("\(name)-\(index + 1)", String(decoding: encoded[start...].prefix(Self.partLength), as: UTF8.self))
     }

@@ -9,18 +9,44 @@ enum SystemFiles {
   private static let units = "/etc/systemd/system"
 
   static func all(of cluster: Cluster, networkCount: Int) -> [NodeFile] {
+    // systemd does not give services the system's environment, which is where a proxy is set.
+    let environment: String = cluster.userDataFormat.layout == .baseline ? "" : "EnvironmentFile=-/etc/environment\n"
     var files = [
-      NodeFile(path: "\(units)/kafka-node.service", content: service(deletesRecord: cluster.managedZone != nil)),
-      NodeFile(path: "\(units)/kafka-node-boot.service", content: bootService(in: cluster.userDataFormat.layout)),
+      NodeFile(
+        path: "\(units)/kafka-node.service",
+        content: service(deletesRecord: cluster.managedZone != nil, environment)
+      ),
+      NodeFile(
+        path: "\(units)/kafka-node-boot.service",
+        content: bootService(in: cluster.userDataFormat.layout) + environment
+      ),
       NodeFile(path: "\(units)/docker.service.d/kafka-node.conf", content: dockerDropIn(of: cluster)),
       NodeFile(path: "/etc/docker/daemon.json", content: dockerSettings(of: cluster, networkCount: networkCount)),
     ]
     if cluster.userDataFormat.layout != .baseline {
       files.append(NodeFile(path: "\(units)/kafka-room.service", content: roomService))
     }
-    if cluster.alarmReceiver != nil { files += alarms }
-    if cluster.isSecured { files += renewal }
+    if cluster.alarmReceiver != nil { files += alarms(environment) }
+    if cluster.isSecured { files += renewal(environment) }
     return files
+  }
+
+  /// The script with which cloud-init runs the profile's `scripts`, before `runcmd` starts Kafka.
+  ///
+  /// The time limit keeps a script that hangs from holding back the broker.
+  static func scriptRunner(of cluster: Cluster) -> [YAMLNode] {
+    let text: String = """
+      #!/bin/sh
+      for script in \(Cluster.scriptDirectory)/*; do
+        timeout -k 10 15m "$script" || echo "kafka-node: $script failed with status $?"
+      done
+
+      """
+    let file: YAMLNode = [
+      "path": "/var/lib/cloud/scripts/per-instance/kafka-node-scripts", "permissions": .string("0755"),
+      "content": .literal(text),
+    ]
+    return cluster.hasScripts ? [file] : []
   }
 
   /// The shell function that writes the files and runs `commands`, for user-data that has no space for them as YAML.
@@ -69,14 +95,14 @@ enum SystemFiles {
   ///
   /// On shutdown, the unit first deletes the node's DNS record and then stops the broker. In the opposite order, EC2
   /// could cut the power before a slow broker has stopped, leaving the DNS record behind.
-  private static func service(deletesRecord: Bool) -> String {
+  private static func service(deletesRecord: Bool, _ environment: String) -> String {
     """
     [Unit]
     After=docker.service
     Wants=kafka-node-boot.service
     [Service]
     RemainAfterExit=yes
-    \(deletesRecord ? "ExecStop=-/usr/bin/timeout 30 /usr/sbin/kafka-node leave\n" : "")\
+    \(deletesRecord ? "\(environment)ExecStop=-/usr/bin/timeout 30 /usr/sbin/kafka-node leave\n" : "")\
     ExecStop=-/usr/sbin/kafka-node stop_containers
     TimeoutStopSec=10min
     [Install]
@@ -147,34 +173,36 @@ enum SystemFiles {
   /// The service and timer that send metrics to CloudWatch.
   ///
   /// Only errors go to the journal.
-  private static let alarms = [
-    NodeFile(
-      path: "\(units)/kafka-alarms.service",
-      content: """
-        [Service]
-        Type=oneshot
-        ExecStart=/usr/sbin/kafka-node report
-        StandardOutput=null
-        StandardError=journal
+  private static func alarms(_ environment: String) -> [NodeFile] {
+    [
+      NodeFile(
+        path: "\(units)/kafka-alarms.service",
+        content: """
+          [Service]
+          Type=oneshot
+          ExecStart=/usr/sbin/kafka-node report
+          StandardOutput=null
+          StandardError=journal
+          \(environment)
+          """
+      ),
+      NodeFile(
+        path: "\(units)/kafka-alarms.timer",
+        content: """
+          [Timer]
+          OnActiveSec=0
+          OnUnitInactiveSec=1min
+          AccuracySec=1s
+          [Install]
+          WantedBy=timers.target
 
-        """
-    ),
-    NodeFile(
-      path: "\(units)/kafka-alarms.timer",
-      content: """
-        [Timer]
-        OnActiveSec=0
-        OnUnitInactiveSec=1min
-        AccuracySec=1s
-        [Install]
-        WantedBy=timers.target
-
-        """
-    ),
-  ]
+          """
+      ),
+    ]
+  }
 
   /// The service and timer that renew the certificates of a secured node.
-  private static var renewal: [NodeFile] {
+  private static func renewal(_ environment: String) -> [NodeFile] {
     [
       NodeFile(
         path: "\(units)/kafka-node-renewal.service",
@@ -182,7 +210,7 @@ enum SystemFiles {
           [Service]
           Type=oneshot
           ExecStart=/usr/sbin/kafka-node renewal
-
+          \(environment)
           """
       ),
       NodeFile(

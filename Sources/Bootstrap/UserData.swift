@@ -92,7 +92,7 @@ package struct UserDataBuilder: Sendable {
     // If the whole document is gzipped, embed support.sh as plain text. Text compresses better than base64.
     let support: YAMLNode =
       isCompressed ? Self.supportFile(of: script, in: cluster).item : Self.encodedSupport(of: script)
-    commonFiles = written.map(\.item) + [main, support]
+    commonFiles = written.map(\.item) + [main, support] + SystemFiles.scriptRunner(of: cluster)
   }
 
   /// Whether a file is written by support.sh, which comes too late for a file that the profile replaces or extends.
@@ -111,7 +111,7 @@ package struct UserDataBuilder: Sendable {
   }
 
   private static func encodedSupport(of script: BootScript) -> YAMLNode {
-    let bytes: [UInt8] = gzip(Array(script.support(keepsIndentation: false).utf8), isOneLanguage: true)
+    let bytes: [UInt8] = gzip(Array(script.support(keepsIndentation: false).utf8), usesLargeBlocks: true)
     return ["path": .string(supportPath), "encoding": "gz+b64", "content": .string(base64(bytes))]
   }
 

@@ -56,6 +56,7 @@ extension Diagnostic.ID {
   package static let badProperty: Self = .init("bad-property")
   package static let badRef: Self = .init("bad-ref")
   package static let badRepository: Self = .init("bad-repository")
+  package static let badScript: Self = .init("bad-script")
   package static let badSecurityGroup: Self = .init("bad-security-group")
   package static let badService: Self = .init("bad-service")
   package static let badServiceName: Self = .init("bad-service-name")

@@ -161,7 +161,7 @@ package struct DiagnosticCollector: Sendable {
     return lowered
   }
 
-  package mutating func remove(_ id: Diagnostic.ID) { kept.removeAll { $0.id == id } }
+  package mutating func remove(where isRemoved: (Diagnostic) -> Bool) { kept.removeAll(where: isRemoved) }
 
   package mutating func moveToFront(_ id: Diagnostic.ID) {
     kept = kept.filter { $0.id == id } + kept.filter { $0.id != id }

@@ -94,16 +94,16 @@ package struct Pipeline {
     ).fittingTemplate(compose: compose, encoding: encoding, carryover: profile.carryover)
 
     if purpose == .write { profile.checkName(into: &diagnostics) }
-    var ofChange = DiagnosticCollector()
+    var changeDiagnostics = DiagnosticCollector()
     let rollout = Rollout(
       from: state,
       to: userData.cluster,
       composeFiles: compose.trees,
       nodes: userData.nodes,
       allowedZoneChanges: allowedZoneChanges,
-      into: &ofChange
+      into: &changeDiagnostics
     )
-    diagnostics.append(contentsOf: purpose == .write ? ofChange : ofChange.asWarnings)
+    diagnostics.append(contentsOf: purpose == .write ? changeDiagnostics : changeDiagnostics.asWarnings)
     diagnostics.append(contentsOf: userData.errors)
     if userData.errors.hasErrors || purpose == .write && state?.isDamaged == true { return nil }
     if upstream == nil { profile.checkDroppedUpstream(into: &diagnostics) }

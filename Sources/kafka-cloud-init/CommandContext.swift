@@ -53,11 +53,13 @@ struct CommandContext {
 
   /// Renders the node that `--node` selects, exactly as `render` would write it.
   ///
-  /// If the cluster has only one node, `--node` is optional.
+  /// `--node` is optional if the cluster has only one node, or if all nodes get the user-data to paste.
   mutating func renderedNode(for purpose: Pipeline.Purpose) -> (
     cluster: Cluster, launch: RenderedNodeGroup, node: RenderedNode
   )? {
-    guard let renderings = renderings(for: purpose), let id = chosenNode(in: renderings.map(\.cluster))?.id else {
+    guard let renderings = renderings(for: purpose),
+      let id = chosenNode(in: renderings.map(\.cluster), for: purpose)?.id
+    else {
       return nil
     }
     for launch in renderings[0].launches {
@@ -66,7 +68,7 @@ struct CommandContext {
     return nil
   }
 
-  private mutating func chosenNode(in clusters: [Cluster]) -> ClusterNode? {
+  private mutating func chosenNode(in clusters: [Cluster], for purpose: Pipeline.Purpose) -> ClusterNode? {
     guard clusters.count == 1 else {
       diagnostics.error(
         .whichNode,
@@ -82,7 +84,7 @@ struct CommandContext {
     if let wanted = invocation.value(of: .node) {
       if let node = nodes.first(where: { "\($0.id)" == wanted }) { return node }
       diagnostics.error(.unknownNode, "unknown node `\(wanted)`", at: nil, help: "valid ids: \(ids)")
-    } else if nodes.count == 1 {
+    } else if nodes.count == 1 || purpose == .paste && clusters[0].nodeGroups.count == 1 {
       return nodes[0]
     } else {
       diagnostics.error(

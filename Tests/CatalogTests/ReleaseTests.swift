@@ -30,10 +30,10 @@ import Testing
     #expect(release.controllerAddress == .voter && release.hasShareGroups && release.line.java == "Temurin 25")
   }
 
-  @Test func `every patch that has a branch is known, newest first`() {
-    #expect(Release.all.count == 241)
+  @Test func `every published patch is known, newest first`() {
+    #expect(Release.all.count == 251)
     #expect(Release.all.map(\.number) == Release.all.map(\.number).sorted(by: >))
-    #expect(Release.all.first?.version == "8.3.0" && Release.all.last?.version == "5.3.1")
+    #expect(Release.all.first?.version == "8.4.1" && Release.all.last?.version == "5.3.1")
   }
 
   @Test(arguments: Release.all) func `every release has the full commit hash of its branch`(_ release: Release) {
@@ -75,11 +75,11 @@ import Testing
   @Test(arguments: Release.all) func `the facts of every release are consistent`(_ release: Release) {
     #expect(Release.named(release.version)?.version == release.version)
     #expect(release.modes.contains(.zookeeper) == (release.zooKeeperVersion != nil))
-    #expect(release.checkout.ref == "\(release.version)-post")
+    #expect((release.checkout.ref == "\(release.version)-post") == release.hasBranch && release.commit != nil)
     #expect(release.owner.uid == (release.number.major < 6 ? 0 : 1000))
   }
 
-  @Test(arguments: [("8.3.1", "8.3.0"), ("7.6.13", "7.6.12"), ("5.3.9", "5.3.8"), ("7.9.30", "7.9.8")])
+  @Test(arguments: [("8.3.3", "8.3.0"), ("7.6.13", "7.6.12"), ("5.3.9", "5.3.8"), ("7.9.30", "7.9.8")])
   func `a newer patch release inherits its line's facts and the latest known checkout`(
     _ version: String,
     _ last: String
@@ -98,7 +98,7 @@ import Testing
     #expect(try #require(Release.named(version)).zooKeeperVersion == zooKeeper)
   }
 
-  @Test(arguments: ["", "5.3", "latest", "5.3.01", "5.3.1.0", "8.4.0", "7.10.0", "5.3.0", "7.9.-1"])
+  @Test(arguments: ["", "5.3", "latest", "5.3.01", "5.3.1.0", "9.0.0", "7.10.0", "5.3.0", "7.9.-1"])
   func `unknown and malformed releases are rejected`(_ version: String) {
     #expect(Release.named(version) == nil)
   }

@@ -85,7 +85,6 @@ import Testing
       encoding: .utf8
     )
     #expect(page.contains("| 5.3 | 7.5.3 and later | 7.5.2 | \(UpgradeStage.reason) |"))
-    let newest = try #require(Release.all.first { $0.modes.count == 2 })
-    #expect(page.contains("| \(newest.version) (at least \(UpgradeStage.firstMigration.text)) |"))
+    #expect(page.contains("| \(Release.lastWithZooKeeper.version) (at least \(UpgradeStage.firstMigration.text)) |"))
   }
 }

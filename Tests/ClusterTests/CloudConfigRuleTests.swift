@@ -69,6 +69,20 @@ import Testing
     expect(profile(nodes: 1, "instance: {policies: [\(names)«p26»]}"), gives: .error("bad-policy"))
   }
 
+  @Test func `a script that is not executable, reboots or formats the data volume gets a warning`() {
+    let file = "{path: «/var/lib/cloud/scripts/per-instance/a.sh», content: date}"
+    expect(config("write_files: [\(file)]"), gives: .warning("script-not-executable"))
+    expect(config("runcmd: [«reboot»]"), gives: .warning("script-reboots"))
+    expect(config("runcmd: [«mkfs.xfs /dev/sdf»]"), gives: .warning("script-uses-data-volume"))
+  }
+
+  @Test func `a later Ubuntu LTS gets a warning`() {
+    expect(
+      profile(nodes: 1, "instance: {operating_system: «ubuntu-26.04»}"),
+      gives: .warning("unknown-operating-system")
+    )
+  }
+
   private func commands(_ list: String) -> String {
     let tool = "kafka-node tool kafka-topics"
     let expanded = list.replacing("CREATE", with: "\(tool) --create --topic").replacing(

@@ -38,7 +38,7 @@ import Testing
     let three = try readme(Self.three)
     let servers = "kafka-1.internal:9092,kafka-2.internal:9092,kafka-3.internal:9092"
     #expect(three.contains("use these bootstrap servers, without TLS or a password:\n\n    \(servers)\n"))
-    #expect(three.contains("| 29092 | Kafka, listener PLAINTEXT | nodes (optional for clients) |"))
+    #expect(three.contains("| 29092 | Kafka, listener PLAINTEXT | clients, nodes |"))
     #expect(
       try readme(Self.three + "security: {}\n").contains("use these bootstrap servers:\n\n    kafka-1.internal:9094,")
     )

@@ -58,7 +58,7 @@ import Text
     let ranges = try texts(Self.cluster(3, "network: {clients: [10.0.0.0/16], administrators: [10.9.0.0/16]}"))
     #expect(ranges.contains("Clients from 10.0.0.0/16") && ranges.contains("Administrators from 10.9.0.0/16"))
     #expect(ranges.contains("\u{2193} Kafka, listener PLAINTEXT_HOST :9092"))
-    #expect(!ranges.contains("\u{2193} Kafka, listener PLAINTEXT :29092"))
+    #expect(ranges.contains("\u{2193} Kafka, listener PLAINTEXT :29092"))
     let own = try texts(Self.cluster(3).replacing("m5.xlarge", with: "m5.xlarge, security_groups: [sg-01234567]"))
     #expect(own.contains("Clients allowed by your security groups"))
     let made = try texts(Self.cluster(3, Self.groups))

@@ -26,20 +26,20 @@ struct PlanTests {
     let text = try plan()
     #expect(
       text.contains(
-        "  clients    kafka-1.shop.test:9092,kafka-2.shop.test:9092,kafka-3.shop.test:9092 (PLAINTEXT_HOST)\n  ports      29092 for nodes: "
+        "  clients    kafka-1.shop.test:9092,kafka-2.shop.test:9092,kafka-3.shop.test:9092 (PLAINTEXT_HOST)\n  ports      29092 for clients, nodes: "
       )
     )
   }
 
   @Test(arguments: [
-    ("", "64 GiB of records, kept for 7 days: enough for an average of 112 kB/s across the cluster"),
+    ("", "64 GiB of records, kept for 7 days: enough for 9.7 GB a day, or an average of 112 kB/s, across the cluster"),
     (
       "broker: {log.retention.hours: 12}",
-      "64 GiB of records, kept for 12 hours: enough for an average of 1580 kB/s across the cluster"
+      "64 GiB of records, kept for 12 hours: enough for 136 GB a day, or an average of 1580 kB/s, across the cluster"
     ),
     (
       "broker: {log.retention.ms: 60000, log.retention.hours: 12}",
-      "64 GiB of records, kept for 1 minute: enough for an average of 81250 kB/s"
+      "64 GiB of records, kept for 1 minute: enough for 7020 GB a day, or an average of 81250 kB/s"
     ),
     // 100 GiB, less 8% and then 20%, is 73.6 GiB. Open segments take 1 GiB for each partition, or at most a week of records.
     ("topics: {a: {partitions: 20}}", "54 GiB of records"), ("topics: {a: {partitions: 500}}", "37 GiB of records"),
@@ -47,7 +47,7 @@ struct PlanTests {
     ("broker: {log.retention.minutes: -1}", "74 GiB of records, with no time-based retention"),
     (
       "broker: {default.replication.factor: 2}",
-      "100 GiB of records, kept for 7 days: enough for an average of 178 kB/s"
+      "100 GiB of records, kept for 7 days: enough for 15 GB a day, or an average of 178 kB/s"
     ),
   ])
   func `capacity is calculated from the retention period`(_ more: String, _ capacity: String) throws {

@@ -267,7 +267,7 @@ call_step() {
 stop_node() {
   systemctl stop kafka-node
   stop_containers
-  echo "Stopped until the next reboot. To start: sudo kafka-node boot"
+  echo "Stopped until a reboot, or sudo kafka-node boot"
 }
 
 # Implements kafka-room.service. Three seconds is less than a crashed broker needs to start again. Each check is a new process,
@@ -399,7 +399,7 @@ stop_at_shutdown() {
 
 # Runs when kafka-node.service stops.
 stop_containers() {
-  rm -f $STOPPED_FOR_SPACE
+  rm -f $FULL_MARKER
   is_docker_active || stop_broker_process
   compose stop
 }
@@ -610,7 +610,7 @@ step_checkout() {
 }
 
 # This file exists from the time that the data volume is full until it has free space again. It lists the containers to start then.
-STOPPED_FOR_SPACE=$RUN/stopped-for-space
+FULL_MARKER=$RUN/full
 FULL_MESSAGE="$MOUNT is full. Enlarge the volume. Or stop the producers, delete $MOUNT/reserve, and shorten the retention."
 
 # Grows XFS to fill an enlarged volume, keeps the reserve, and stops Kafka before the volume is full. Docker would restart it there,
@@ -641,7 +641,7 @@ measure() {
 # The volume is full above 98%, and stays so until it is down to 96%. Deleting the reserve of 5% gets it there.
 has_free_space() {
   local limit=98
-  if [ -e $STOPPED_FOR_SPACE ]; then
+  if [ -e $FULL_MARKER ]; then
     limit=96
   fi
   (($(measure pcent "$MOUNT") <= limit))
@@ -650,11 +650,11 @@ has_free_space() {
 # stop_for_space SIGNAL CONTAINER...: `docker kill` returns at once, unlike `docker stop`, and also prevents a restart by Docker.
 stop_for_space() {
   local name
-  touch $STOPPED_FOR_SPACE
+  touch $FULL_MARKER
   for name in "${@:2}"; do
     if is_running "$name"; then
       log "stopping $name: $FULL_MESSAGE"
-      echo "$name" >> $STOPPED_FOR_SPACE
+      echo "$name" >> $FULL_MARKER
       docker kill -s "$1" "$name"
     fi
   done
@@ -664,12 +664,12 @@ stop_for_space() {
 restart_stopped() {
   local name
   for name in $BROKER_SERVICES; do
-    if grep -qsx "$name" $STOPPED_FOR_SPACE; then
+    if grep -qsx "$name" $FULL_MARKER; then
       log "starting $name: $MOUNT has free space."
       docker restart "$name"
     fi
   done
-  rm -f $STOPPED_FOR_SPACE
+  rm -f $FULL_MARKER
 }
 
 # show_status [--json]: prints the node's status, and succeeds if no problem is found.
@@ -677,7 +677,7 @@ show_status() {
   local brokers is_up=true problems text
   brokers=$(list_brokers) || is_up=false
   problems=$(find_problems $is_up 2>&1) || true
-  text=$(describe_node "$brokers" "$problems" 2>&1) || true
+  text=$(print_status "$brokers" "$problems" 2>&1) || true
   if [ "$1" = --json ]; then
     print_json $is_up "$brokers" "$text"
   else
@@ -698,8 +698,8 @@ escape_json() {
   sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g'
 }
 
-# describe_node BROKERS PROBLEMS
-describe_node() {
+# print_status BROKERS PROBLEMS
+print_status() {
   echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${1:-none}"
   echo "${2:-healthy}"
   df -h / "$MOUNT"
@@ -823,6 +823,7 @@ ExecStart=/usr/sbin/kafka-node service
 RemainAfterExit=yes
 Restart=on-failure
 StandardOutput=journal+console
+EnvironmentFile=-/etc/environment
 EOF
   install -Dm 644 /dev/stdin /etc/systemd/system/docker.service.d/kafka-node.conf << 'EOF'
 [Unit]

@@ -1334,13 +1334,19 @@ is_deployable_over() {
 
 # check_nodes TAG: TAG is None if the volumes have none.
 check_nodes() {
-  local broker instance file is_answered=''
+  local broker instance file is_answered='' silent=''
   while read -r -u 3 broker instance; do
     if [ "$instance" ] && file=$(time_limit=$(at_most 30) call_node "$instance" print_running_compose_file 2> /dev/null) && [ "$file" ]; then
       is_answered=yes
       check_state "$(node_state "$broker" "$1" "$file")" "broker $broker"
+    else
+      silent+=" $broker"
     fi
   done 3<<< "$(instances broker,id "broker=$BROKERS" state=running)"
+  if [[ $is_answered && $silent && $1 != None ]]; then
+    plan_step "The tag kafka-requires is $1, and broker$silent cannot show whether it has run with those settings."
+    plan_question "Continue as if it had not? If unsure, answer no."
+  fi
   if [ "$is_answered" ]; then return; fi
   if [ "$1" = None ]; then check_launched_state; else check_state "$1" "the data on $(volumes id "requires=$1" | xargs)"; fi
 }
@@ -1357,7 +1363,7 @@ check_launched_state() {
   release=$(state_field release "$state")
   is_earlier_or_same_release "$release" "${RELEASE%.*}" || refuse_files "$state" "the user-data of $instance"
   plan_step "No node responds, and the user-data of $instance $(describe_mismatch "$state"). render has not checked that change."
-  plan_question "Have the brokers been changed to fit the rendered files?"
+  plan_question "Do the brokers already run the settings of the rendered files? If unsure, answer no."
 }
 
 is_earlier_or_same_release() { [ "$(printf '%s\n' "$1" "$2" | sort -t . -k 1,1n -k 2,2n | tail -n 1)" = "$2" ]; }
@@ -1374,7 +1380,8 @@ check_state() {
     log "To change the security of all nodes at once, first stop Kafka on each: $self shell BROKER sudo kafka-node stop"
     refuse_files "$1" "$2"
   fi
-  plan_step "Kafka is stopped on every node, so its security changes all at once: $old → $new."
+  plan_step "No broker is running, so security changes all at once: $old → $new."
+  if [[ $old != off && $new != on ]]; then plan_risk "Clients GET ACCESS without an ACL."; fi
 }
 
 is_kafka_stopped() {
@@ -1451,7 +1458,7 @@ plan_risk() {
   mark_plan_risky
 }
 
-mark_plan_risky() { if [ "$INSTANCES" ]; then : > "$scratch/plan/risky"; fi; }
+mark_plan_risky() { if [ "$INSTANCES$DATA_VOLUMES" ]; then : > "$scratch/plan/risky"; fi; }
 
 # plan_risks SENTENCES: one on each line.
 plan_risks() {
@@ -1464,7 +1471,7 @@ plan_risks() {
 # Whoever rendered over the deployed files has seen the change in render's warnings. Other files may undo a change that nobody here has seen.
 plan_older_files() {
   if [ ! -e "$scratch/plan/risky" ] || are_files_current; then return; fi
-  plan_step "These files are neither the deployed ones nor rendered over them, so they may undo somebody else's change. Did you run git pull?"
+  plan_step "These files are not based on what is deployed, so they may undo somebody else's change. Did you run git pull?"
   plan_question "The plan can lose data or widen access. Apply it from these files?"
 }
 
@@ -1522,7 +1529,13 @@ plan_deployment_risks() {
 
 # plan_node_acl_risks INSTANCE
 plan_node_acl_risks() {
-  if [[ $1 && -e acls ]]; then plan_acl_risks "$(time_limit=$(at_most 30) call_node "$1" cat /etc/kafka-node/acls 2> /dev/null)"; fi
+  local old
+  if [[ -z $1 || ! -e acls ]]; then return; fi
+  if old=$(time_limit=$(at_most 30) call_node "$1" print_acls 2> /dev/null); then
+    plan_acl_risks "$old"
+  else
+    plan_risk "The users and ACLs on $1 cannot be read, so this plan does not show who gets access."
+  fi
 }
 
 # plan_acl_risks OLD_LIST: a cluster without a list has no ACLs, so any list narrows access.
@@ -2462,7 +2475,7 @@ needs_ssh() {
   local running
   running=$(instances id state=running | xargs)
   if [ -z "$running" ]; then return; fi
-  ! has_agent $running && [[ ! -s $scratch/${running%% *}.denied || ${USE_SSH-} ]]
+  ! has_agent $running && { [ "${USE_SSH-}" ] || ! grep -qs AccessDenied "$scratch/${running%% *}.denied"; }
 }
 
 # Prints "PORT SOURCE DESCRIPTION" for each rule of one TCP port.
@@ -3096,13 +3109,15 @@ plan_dns() {
 # so that is any unused address of the VPC, if the cluster has been launched.
 is_own_address() {
   local blocks users
+  [[ $1 != *' '* ]] || return
   if [ "$(instances id "address=$1")" ]; then return; fi
-  [[ $1 != *' '* && ($DATA_VOLUMES$INSTANCES || -e launched-in) ]] || return
+  [[ $DATA_VOLUMES$INSTANCES || -e launched-in ]] || return
   blocks=$(vpc_cidr_blocks "$dns_vpc") || exit
   is_in_blocks "$1" "$blocks" || return
-  # dns_record has looked for instances, but not for load balancers, databases and endpoints.
-  users=$(aws ec2 describe-network-interfaces --filters "Name=private-ip-address,Values=$1" "Name=vpc-id,Values=$dns_vpc" \
-    --query "NetworkInterfaces[?!(Attachment.InstanceId) && !(TagSet[?Key=='kafka-cluster' && Value=='$CLUSTER'])].[NetworkInterfaceId]") || exit
+  # dns_record has looked at the primary addresses of instances, but not at others, such as those of load balancers and pods.
+  users=$(aws ec2 describe-network-interfaces --filters "Name=vpc-id,Values=$dns_vpc" --query "NetworkInterfaces[?
+    contains(PrivateIpAddresses[].PrivateIpAddress, '$1') && !(Attachment.InstanceId && PrivateIpAddress == '$1') &&
+    !(TagSet[?Key=='kafka-cluster' && Value=='$CLUSTER'])].[NetworkInterfaceId]") || exit
   [ -z "$users" ]
 }
 
@@ -3269,8 +3284,7 @@ run_connect() {
   load_resources
   instance=$(serving_instance)
   if [ "$ADVERTISED_FIELD" ]; then
-    servers=$(aws ec2 describe-instances --instance-ids $(instances id state=running) --query "Reservations[].Instances[].[$ADVERTISED_FIELD]" |
-      awk -v port="$ADVERTISED_PORT" 'NF && $1 != "None" {print $1 ":" port}' | paste -sd , -)
+    servers=$(advertised_servers)
     [ "$servers" ] || fail "no instance has a $ADVERTISED_FIELD, which the listener on port $ADVERTISED_PORT advertises. Use public subnets."
     # A host name without a domain has no DNS record.
     if [[ $BOOTSTRAP_SERVERS != *.* ]]; then listed=$servers; fi
@@ -3292,6 +3306,12 @@ run_connect() {
     printf '\nThe examples use the addresses that port %s advertises. They can change when an instance is stopped or replaced.\n' "$ADVERTISED_PORT"
   fi
   printf '%s\n' "${CLIENT_EXAMPLES//@SERVERS@/$servers}"
+}
+
+# Prints the bootstrap servers of the listener that advertises the instances' addresses.
+advertised_servers() {
+  aws ec2 describe-instances --instance-ids $(instances id state=running) --query "Reservations[].Instances[].[$ADVERTISED_FIELD]" |
+    awk -v port="$ADVERTISED_PORT" 'NF && $1 != "None" {print $1 ":" port}' | paste -sd , -
 }
 
 # ==> users.sh <==
@@ -4000,11 +4020,14 @@ plan_replacement() {
   if [ "$instance" ]; then
     plan_action terminate "$instance" \
       "Replace broker $1: stop Kafka, terminate $instance, and wait for a new instance${volume:+ with the data volume $volume}.${2:+ $2}"
+    if changes_address "$1"; then plan_step "The bootstrap address changes, because broker $1 advertises the address of its instance."; fi
     plan_successor "$1"
   else
     plan_new_instances "$1"
   fi
 }
+
+changes_address() { [[ $ADVERTISED_FIELD = Public* || ($ADVERTISED_FIELD && -z $(node "$1" address)) ]]; }
 
 # A node that is down cannot show its file, and must still be replaceable.
 plan_compose_changes() {
@@ -4076,6 +4099,7 @@ replace() {
   log "Broker $1: waiting for the new instance. This takes several minutes."
   wait_healthy "$3"
   log "Broker $1 is up"
+  if changes_address "$1"; then log "The bootstrap address is now $(advertised_servers). Update your clients."; fi
 }
 
 # Waits at most 10 minutes, and ignores a timeout: terminating an instance on a failed host can take hours.
@@ -5461,6 +5485,8 @@ describe_files() {
 # Fails if the broker has never been started on this instance.
 print_running_compose_file() { docker inspect broker > /dev/null && cat /etc/kafka-node/docker-compose.yml; }
 
+print_acls() { if [ -e /etc/kafka-node/acls ]; then cat /etc/kafka-node/acls; fi; }
+
 # Only these two errors of Docker's daemon say that the broker is down. Any other leaves it open.
 is_broker_stopped() { [[ $(docker exec broker true 2>&1) =~ is\ not\ running|No\ such\ container ]]; }
 
@@ -5488,6 +5514,8 @@ install_files() {
   local files file errors status=0
   trap '' HUP PIPE
   cd /etc/kafka-node || return
+  # An interrupted roll may have left a file that this one has not planned.
+  if [ "$1" != restart_kafka ]; then rm -f docker-compose.yml.new; fi
   files=$(for file in docker-compose.yml acls; do if [ -e $file.new ]; then echo $file; fi; done)
   for file in $files; do cp -p $file $file.old && cat $file.new > $file || return; done
   errors=$("$@" 2>&1) || status=1
@@ -6004,10 +6032,11 @@ call_topics() {
 show_help() {
   echo "usage: $self [--verbose] [--yes] COMMAND"
   echo "  Commands that change the cluster print a plan first. --dry-run stops there, and --yes approves the plan."
-  echo "  delete, restore and stop then ask. The others ask only if the plan uses Terraform, gives a broker a blank volume, removes a broker,"
-  echo "  starts a stage that cannot be undone, can delete or repartition a topic's data, overwrites a DNS record that is not the cluster's,"
-  echo "  or cannot tell what is running or whether it is yours. If the files are neither the deployed ones nor rendered over them, they"
-  echo "  also ask before any other change that can lose data or widen access, such as a shorter retention or a user who returns."
+  echo "  delete, restore and stop then ask. The others ask only if:"
+  echo "  - the plan uses Terraform, gives a broker a blank volume, removes a broker, or starts a stage that cannot be undone;"
+  echo "  - it can delete or repartition a topic's data, or overwrites a DNS record that does not point to the cluster;"
+  echo "  - they cannot tell what is running, or whether it is yours;"
+  echo "  - the files are not based on what is deployed, and can lose data or widen access, as with a shorter retention or a removed user."
   echo "  Otherwise they continue, after a pause on a terminal if they will terminate or delete anything."
   echo "  --verbose prints each AWS call. With USE_SSH=yes in the environment, nodes are reached over SSH if Systems Manager is denied."
   sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'

@@ -2,8 +2,9 @@
 # Registers the cluster with Kafka Manager.
 step_kafka-manager() {
   # Check the text of the response, because Kafka Manager returns HTTP status 200 even for errors.
+  # -x '' turns off any proxy.
   sed -n 's/^KAFKA_MANAGER_PASSWORD=/user=admin:/p' "$MOUNT/.kafka-node" |
-    curl -sSfm 20 -K - localhost:9000/clusters \
+    curl -sSfm 20 -x '' -K - localhost:9000/clusters \
       --data-urlencode "zkHosts=$(docker exec kafka-manager printenv ZK_HOSTS)" \
       -d "name=$CLUSTER&kafkaVersion=2.2.0&securityProtocol=${SECURITY_PROTOCOL-PLAINTEXT}&pollConsumers=true" |
     grep -oE 'Done!|already exists'

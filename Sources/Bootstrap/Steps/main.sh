@@ -31,7 +31,7 @@ call_step() {
 stop_node() {
   systemctl stop kafka-node
   stop_containers
-  echo "Stopped until the next reboot. To start: sudo kafka-node boot"
+  echo "Stopped until a reboot, or sudo kafka-node boot"
 }
 
 # Implements kafka-room.service. Three seconds is less than a crashed broker needs to start again. Each check is a new process,

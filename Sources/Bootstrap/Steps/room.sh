@@ -1,6 +1,6 @@
 #!/bin/bash
 # This file exists from the time that the data volume is full until it has free space again. It lists the containers to start then.
-STOPPED_FOR_SPACE=$RUN/stopped-for-space
+FULL_MARKER=$RUN/full
 FULL_MESSAGE="$MOUNT is full. Enlarge the volume. Or stop the producers, delete $MOUNT/reserve, and shorten the retention."
 
 # Grows XFS to fill an enlarged volume, keeps the reserve, and stops Kafka before the volume is full. Docker would restart it there,
@@ -31,7 +31,7 @@ measure() {
 # The volume is full above 98%, and stays so until it is down to 96%. Deleting the reserve of 5% gets it there.
 has_free_space() {
   local limit=98
-  if [ -e $STOPPED_FOR_SPACE ]; then
+  if [ -e $FULL_MARKER ]; then
     limit=96
   fi
   (($(measure pcent "$MOUNT") <= limit))
@@ -40,11 +40,11 @@ has_free_space() {
 # stop_for_space SIGNAL CONTAINER...: `docker kill` returns at once, unlike `docker stop`, and also prevents a restart by Docker.
 stop_for_space() {
   local name
-  touch $STOPPED_FOR_SPACE
+  touch $FULL_MARKER
   for name in "${@:2}"; do
     if is_running "$name"; then
       log "stopping $name: $FULL_MESSAGE"
-      echo "$name" >> $STOPPED_FOR_SPACE
+      echo "$name" >> $FULL_MARKER
       docker kill -s "$1" "$name"
     fi
   done
@@ -54,10 +54,10 @@ stop_for_space() {
 restart_stopped() {
   local name
   for name in $BROKER_SERVICES; do
-    if grep -qsx "$name" $STOPPED_FOR_SPACE; then
+    if grep -qsx "$name" $FULL_MARKER; then
       log "starting $name: $MOUNT has free space."
       docker restart "$name"
     fi
   done
-  rm -f $STOPPED_FOR_SPACE
+  rm -f $FULL_MARKER
 }

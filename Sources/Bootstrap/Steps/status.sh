@@ -4,7 +4,7 @@ show_status() {
   local brokers is_up=true problems text
   brokers=$(list_brokers) || is_up=false
   problems=$(find_problems $is_up 2>&1) || true
-  text=$(describe_node "$brokers" "$problems" 2>&1) || true
+  text=$(print_status "$brokers" "$problems" 2>&1) || true
   if [ "$1" = --json ]; then
     print_json $is_up "$brokers" "$text"
   else
@@ -25,8 +25,8 @@ escape_json() {
   sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g'
 }
 
-# describe_node BROKERS PROBLEMS
-describe_node() {
+# print_status BROKERS PROBLEMS
+print_status() {
   echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${1:-none}"
   echo "${2:-healthy}"
   describe_certificates # with renewal

@@ -12,7 +12,7 @@ stop_at_shutdown() {
 
 # Runs when kafka-node.service stops.
 stop_containers() {
-  rm -f $STOPPED_FOR_SPACE
+  rm -f $FULL_MARKER
   is_docker_active || stop_broker_process
   compose stop
   stop_temporary_controller # with blank-combined

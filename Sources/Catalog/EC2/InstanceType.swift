@@ -34,6 +34,26 @@ extension InstanceType {
     return InstanceType(memory: Int(Double(family.large) * multiple), architecture: architecture(of: name))
   }
 
+  /// For a new generation of a known series, such as `m9g.large`: the nearest known family, and the memory that it implies.
+  package static func estimate(for name: String) -> (family: String, memory: Int)? {
+    func parts(_ family: Substring) -> (series: [UInt8], generation: Int, options: [UInt8]) {
+      let rest = family.utf8.drop { !$0.isASCIIDigit }
+      let generation: Int = Int(String(decoding: rest.prefix(while: \.isASCIIDigit), as: UTF8.self)) ?? 0
+      return (Array(family.utf8.prefix { !$0.isASCIIDigit }), generation, Array(rest.drop(while: \.isASCIIDigit)))
+    }
+    let family: Substring = name.prefix(before: ".")
+    let new = parts(family)
+    let series: [Substring] = lines.flatMap { $0.bytewise.split(separator: ": ")[1].bytewise.split(separator: " ") }
+      .filter { parts($0).series == new.series }.sorted { (parts($0).generation, $1) < (parts($1).generation, $0) }
+    // A far higher number is a typing error, such as m50.
+    guard let newest: Substring = series.last, (parts(newest).generation..<20).contains(new.generation),
+      row(of: family) == nil,
+      let multiple: Double = multiple(of: name)
+    else { return nil }
+    let nearest: Substring = series.last { parts($0).options == new.options } ?? newest
+    return row(of: nearest).map { (String(nearest), Int(Double($0.large) * multiple)) }
+  }
+
   /// Instance types with up to 150 GiB of memory, for shell completion and the JSON Schema.
   package static let commonNames: [String] = lines.flatMap {
     $0.bytewise.split(separator: ": ")[1].bytewise.split(separator: " ")

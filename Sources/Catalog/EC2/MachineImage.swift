@@ -35,6 +35,12 @@ package struct MachineImage: Sendable {
         nameFilter: "ubuntu/images/hvm-ssd-gp3/ubuntu-noble-24.04-\(debian)-server-*",
         rootDevice: "/dev/sda1"
       )
+    case .laterUbuntu(let year):
+      MachineImage(
+        parameter: "\(ubuntu)/\(year).04/stable/current/\(debian)/hvm/ebs-gp3/ami-id",
+        nameFilter: "ubuntu/images/hvm-ssd-gp3/ubuntu-*-\(year).04-\(debian)-server-*",
+        rootDevice: "/dev/sda1"
+      )
     case .ubuntu22_04:
       MachineImage(
         parameter: "\(ubuntu)/22.04/stable/current/\(debian)/hvm/ebs-gp2/ami-id",

@@ -1,17 +1,49 @@
 /// The operating systems that the boot steps support.
-package enum OperatingSystem: String, Sendable, CaseIterable {
-  case amazonLinux2023 = "amazon-linux-2023"
-  case amazonLinux2 = "amazon-linux-2"
-  case ubuntu24_04 = "ubuntu-24.04"
-  case ubuntu22_04 = "ubuntu-22.04"
-  case debian13 = "debian-13"
-  case debian12 = "debian-12"
+package enum OperatingSystem: Sendable, Hashable, CaseIterable, RawRepresentable {
+  case amazonLinux2023
+  case amazonLinux2
+  case ubuntu24_04
+  case ubuntu22_04
+  case debian13
+  case debian12
+  /// A later LTS release, which appears in April of every even year.
+  case laterUbuntu(year: Int)
+
+  package static let allCases: [Self] = [
+    .amazonLinux2023, .amazonLinux2, .ubuntu24_04, .ubuntu22_04, .debian13, .debian12,
+  ]
+  /// The raw values of `laterUbuntu`, for the JSON Schema.
+  package static let laterUbuntuPattern: String = #"^ubuntu-(2[68]|[3-9][02468])\.04$"#
+
+  package init?(rawValue: String) {
+    let later: [Self] = stride(from: 26, to: 100, by: 2).map { .laterUbuntu(year: $0) }
+    guard
+      let system: Self = Self.allCases.first(where: { $0.rawValue == rawValue })
+        ?? later.first(where: { $0.rawValue == rawValue })
+    else { return nil }
+    self = system
+  }
+
+  package var rawValue: String {
+    switch self {
+    case .amazonLinux2023: "amazon-linux-2023"
+    case .amazonLinux2: "amazon-linux-2"
+    case .ubuntu24_04: "ubuntu-24.04"
+    case .ubuntu22_04: "ubuntu-22.04"
+    case .debian13: "debian-13"
+    case .debian12: "debian-12"
+    case .laterUbuntu(let year): "ubuntu-\(year).04"
+    }
+  }
+
+  /// The system whose properties apply.
+  package var nearestKnown: Self { if case .laterUbuntu = self { .ubuntu24_04 } else { self } }
 
   /// Whether the operating system's AMIs include the SSM Agent (Systems Manager user guide, "Find AMIs with the SSM
   /// Agent preinstalled").
   package var hasSystemsManagerAgent: Bool {
     switch self {
-    case .amazonLinux2023, .amazonLinux2, .ubuntu24_04, .ubuntu22_04: true
+    case .amazonLinux2023, .amazonLinux2, .ubuntu24_04, .ubuntu22_04, .laterUbuntu: true
     case .debian13, .debian12: false
     }
   }
@@ -27,7 +59,7 @@ package enum OperatingSystem: String, Sendable, CaseIterable {
     case .amazonLinux2023: Version(22, 2, 2)
     case .debian12: Version(22, 4, 2)
     case .debian13: Version(25, 1, 4)
-    case .ubuntu24_04, .ubuntu22_04: Version(26, 1, 0)
+    case .ubuntu24_04, .ubuntu22_04, .laterUbuntu: Version(26, 1, 0)
     }
   }
 
@@ -35,7 +67,7 @@ package enum OperatingSystem: String, Sendable, CaseIterable {
   package var user: String {
     switch self {
     case .amazonLinux2023, .amazonLinux2: "ec2-user"
-    case .ubuntu24_04, .ubuntu22_04: "ubuntu"
+    case .ubuntu24_04, .ubuntu22_04, .laterUbuntu: "ubuntu"
     case .debian13, .debian12: "admin"
     }
   }
@@ -48,7 +80,7 @@ package enum OperatingSystem: String, Sendable, CaseIterable {
     case .debian12: 20
     case .amazonLinux2023, .amazonLinux2: 25
     case .debian13: 26
-    case .ubuntu24_04, .ubuntu22_04: 29
+    case .ubuntu24_04, .ubuntu22_04, .laterUbuntu: 29
     }
   }
 
@@ -58,7 +90,7 @@ package enum OperatingSystem: String, Sendable, CaseIterable {
   package var endOfSupport: String? {
     switch self {
     case .amazonLinux2: "2026-06-30"
-    case .amazonLinux2023, .ubuntu24_04, .ubuntu22_04, .debian13, .debian12: nil
+    case .amazonLinux2023, .ubuntu24_04, .ubuntu22_04, .laterUbuntu, .debian13, .debian12: nil
     }
   }
 }

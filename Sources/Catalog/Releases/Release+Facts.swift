@@ -45,7 +45,7 @@ extension Release {
 
   /// The location of Confluent's compose file for this release.
   ///
-  /// An unknown patch release uses the branch of the latest known patch release. In release 5.3, Confluent's compose
+  /// A release without a known branch uses that of the nearest earlier release. In release 5.3, Confluent's compose
   /// file includes licensed services, because there is no community version of the file. Source: branches 5.3.1-post to
   /// 8.3.0-post.
   package var checkout: Checkout {
@@ -53,18 +53,28 @@ extension Release {
       Self.checkoutDirectories.value(at: number) ?? (
         "https://github.com/confluentinc/cp-all-in-one", "cp-all-in-one-community"
       )
-    return Checkout(repository: repository, ref: "\(lastKnown)-post", directory: directory)
+    return Checkout(repository: repository, ref: "\(branch.version)-post", directory: directory)
   }
 
-  /// This release's version number if it is in the catalog; otherwise the newest cataloged version in the same release line.
-  var lastKnown: String { Version(line.major, line.minor, min(number.patch, line.patches.upperBound)).text }
+  /// Whether the release has a known branch of its own.
+  package var hasBranch: Bool { branch.version == version }
 
-  /// The full hash of the commit at the head of this release's branch in Confluent's cp-all-in-one or examples repository.
-  package var commit: String? {
-    "\n\(Table.commits)".bytewise.split(separator: "\n\(lastKnown) ", maxSplits: 1, omittingEmptySubsequences: false)
-      .dropFirst().first
-      .map { String($0.prefix(before: "\n")) }
+  /// The full hash of the commit at the head of the branch in Confluent's cp-all-in-one or examples repository.
+  package var commit: String? { branch.commit }
+
+  private var branch: (version: String, commit: String?) {
+    for release in Self.all where release.number <= number {
+      let parts: [Substring] = Self.commits.bytewise.split(
+        separator: "\n\(release.version) ",
+        maxSplits: 1,
+        omittingEmptySubsequences: false
+      )
+      if parts.count == 2 { return (release.version, String(parts[1].prefix(before: "\n"))) }
+    }
+    return (version, nil)
   }
+
+  private static let commits: String = "\n\(Table.commits)"
 
   private static let checkoutDirectories = History<(repository: String, directory: String)>(
     (Version(5, 3, 1), ("https://github.com/confluentinc/examples", "cp-all-in-one")),
@@ -183,11 +193,11 @@ extension Release {
   /// interprets the nodes' existing configuration. The list is empty before Kafka 4.0, where no client depends on a
   /// feature level.
   ///
-  /// Source: `kafka-features version-mapping` in Kafka 4.0 to 4.3.
+  /// Source: `kafka-features version-mapping` in Kafka 4.0 to 4.4.
   package var features: [String] {
     if number < Version(8, 0, 0) { return [] }
     return ["transaction.version=2", "group.version=1"]
-      + (hasShareGroups ? ["share.version=1", "streams.version=1"] : [])
+      + (hasShareGroups ? ["share.version=\(number < Version(8, 4, 0) ? 1 : 2)", "streams.version=1"] : [])
   }
 
   /// The services that this program always removes from Confluent's compose file, because they need a license or only
@@ -234,9 +244,9 @@ extension Release {
 
   /// The incorrect image tag that this release's upstream compose files use, if any.
   ///
-  /// Source: docker-compose.yml on branches 5.5.2-post to 5.5.9-post.
+  /// Source: docker-compose.yml on branches 5.5.2-post to 5.5.9-post. An earlier release's branch has that release's tag.
   package var incorrectUpstreamTag: String? {
-    Version(5, 5, 2) <= number && number < Version(5, 5, 10) ? "5.5.10" : nil
+    Version(5, 5, 2) <= number && number < Version(5, 5, 10) ? "5.5.10" : hasBranch ? nil : branch.version
   }
 
   /// The environment variables that configure the broker image's scripts or its JVM, rather than a Kafka property.

@@ -55,8 +55,8 @@ package struct Release: Sendable {
   package var kafkaVersion: String { line.kafkaPatch.map { "\(kafka).\($0)" } ?? kafka.description }
   /// Whether the release is in this program's catalog.
   ///
-  /// A patch release that is too new to be listed inherits the properties of its release line.
-  package var isKnown: Bool { line.patches.contains(number.patch) }
+  /// A release that is too new to be listed has the properties of the nearest earlier one.
+  package var isKnown: Bool { line.isKnown && line.patches.contains(number.patch) }
   /// The end of Confluent's longest support period, as YYYY-MM-DD or YYYY-MM.
   package var endOfSupport: String { line.endOfSupport }
   package var knownIssues: [KnownIssue] { KnownIssue.of(number) }
@@ -80,12 +80,19 @@ extension Release {
     line.patches.reversed().map { Release(line, patch: $0) }
   }
 
+  /// The release for new clusters: the newest whose images' start scripts have been checked.
+  package static let recommended: Release = all.first { $0.number < Version(8, 4, 0) } ?? all[0]
+
   /// Looks up a release by its version number.
   ///
-  /// A patch release that is newer than the catalog is also accepted, if its release line is known.
+  /// A later patch of a known line is accepted too, and so is a later minor version of the newest major version.
   package static func named(_ version: String) -> Release? {
     guard let number: Version = Version(version) else { return nil }
-    let line = ReleaseLine.all.first { $0.major == number.major && $0.minor == number.minor }
+    let newest: ReleaseLine = ReleaseLine.all[0]
+    let line: ReleaseLine? =
+      number.major == newest.major && (newest.minor + 1..<100).contains(number.minor)
+      ? newest.assumed(minor: number.minor)
+      : ReleaseLine.all.first { $0.major == number.major && $0.minor == number.minor }
     return line.flatMap { $0.patches.lowerBound <= number.patch ? Release($0, patch: number.patch) : nil }
   }
 

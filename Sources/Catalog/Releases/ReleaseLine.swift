@@ -2,7 +2,7 @@
 package struct ReleaseLine: Sendable {
   package let major: Int
   package let minor: Int
-  /// The patch numbers that have a cp-all-in-one branch.
+  /// The patch numbers that are known to be published.
   package let patches: ClosedRange<Int>
   /// The bundled Apache Kafka version.
   package let kafka: KafkaVersion
@@ -41,10 +41,21 @@ package struct ReleaseLine: Sendable {
     self.isSupported = isSupported
   }
 
+  /// Whether the line is in `all`.
+  package var isKnown: Bool { (major, minor) <= (Self.all[0].major, Self.all[0].minor) }
+
+  /// A later minor version with this line's properties.
+  ///
+  /// Since release 7.0, Kafka's minor version is the same.
+  func assumed(minor: Int) -> ReleaseLine {
+    ReleaseLine(major, minor, 0...0, KafkaVersion(kafka.major, minor), java, endOfSupport, isSupported: true)
+  }
+
   /// All release lines, newest first.
   ///
   /// Patch numbers come from the `X.Y.Z-post` branches of github.com/confluentinc/cp-all-in-one and, up to 5.4,
-  /// github.com/confluentinc/examples. Kafka versions come from docs/js/templateData.js in
+  /// github.com/confluentinc/examples. Later ones come from the tags of github.com/confluentinc/kafka and Confluent's
+  /// changelog. Kafka versions come from docs/js/templateData.js in
   /// github.com/confluentinc/kafka. Java versions come from the Dockerfiles in github.com/confluentinc/common-docker
   /// and cp-docker-images.
   ///
@@ -53,11 +64,12 @@ package struct ReleaseLine: Sendable {
   /// after the line's first release.
   package static let all: [ReleaseLine] = [
     // The columns are: release line, patch numbers, Kafka version, Java runtime, end of support.
-    ReleaseLine(8, 3, 0...0, KafkaVersion(4, 3), "Temurin 25", "2029-06", isSupported: true),
-    ReleaseLine(8, 2, 0...2, KafkaVersion(4, 2), "Temurin 21", "2029-03", isSupported: true),
-    ReleaseLine(8, 1, 0...4, KafkaVersion(4, 1), "Temurin 21", "2028-10", isSupported: true),
-    ReleaseLine(8, 0, 0...6, KafkaVersion(4, 0), "Temurin 21", "2028-06", isSupported: true),
-    ReleaseLine(7, 9, 0...8, KafkaVersion(3, 9), "Temurin 17", "2028-02", isSupported: true),
+    ReleaseLine(8, 4, 0...1, KafkaVersion(4, 4), "Temurin 25", "2029-10", isSupported: true),
+    ReleaseLine(8, 3, 0...2, KafkaVersion(4, 3), "Temurin 25", "2029-06", isSupported: true),
+    ReleaseLine(8, 2, 0...3, KafkaVersion(4, 2), "Temurin 21", "2029-03", isSupported: true),
+    ReleaseLine(8, 1, 0...5, KafkaVersion(4, 1), "Temurin 21", "2028-10", isSupported: true),
+    ReleaseLine(8, 0, 0...7, KafkaVersion(4, 0), "Temurin 21", "2028-06", isSupported: true),
+    ReleaseLine(7, 9, 0...11, KafkaVersion(3, 9), "Temurin 17", "2028-02", isSupported: true),
     ReleaseLine(7, 8, 0...9, KafkaVersion(3, 8), "Temurin 17", "2027-12", isSupported: true),
     ReleaseLine(7, 7, 0...10, KafkaVersion(3, 7), "Zulu 17", "2027-07", isSupported: true),
     ReleaseLine(7, 6, 0...12, KafkaVersion(3, 6), "Zulu 11", "2027-02", isSupported: true),

@@ -42,7 +42,9 @@ extension Release {
       current = release
     }
     if mode == .zookeeper {
-      let between = Self.all.first { $0.canMigrate && number <= $0.number && $0.number <= target.number }
+      let between = Self.all.first {
+        $0.canMigrate && number <= $0.number && $0.number <= target.number && $0.hasBranch
+      }
       let last = [target, current].first(where: \.canMigrate) ?? between ?? Self.lastWithZooKeeper
       let goal = targetMode == .zookeeper ? target : last
       if let stop = intermediateRelease(before: goal) { go(to: stop) }
@@ -65,7 +67,9 @@ extension Release {
   }
 
   /// The newest release that supports both ZooKeeper and KRaft.
-  package static var lastWithZooKeeper: Release { all.first { $0.modes.contains(.zookeeper) } ?? all[0] }
+  package static var lastWithZooKeeper: Release {
+    all.first { $0.modes.contains(.zookeeper) && $0.hasBranch } ?? all[0]
+  }
 
   /// Whether a cluster can migrate from ZooKeeper to KRaft in this release.
   ///

@@ -204,6 +204,26 @@ package struct ShellCommand {
     return runs("rm") && dataPaths.contains { has($0, "\($0)/", "\($0)/*") }
   }
 
+  /// Whether the command creates a file system or a partition table, or overwrites a device.
+  package var formatsDisk: Bool {
+    !handlesOnlyFiles
+      && (runs("mke2fs", "wipefs", "pvcreate", "parted", "sfdisk", "sgdisk", "cryptsetup", "blkdiscard", "shred")
+        || programs.contains { $0.prefix(before: ".") == "mkfs" } || runs("dd") && has("of"))
+  }
+
+  /// Whether the command mounts or unmounts something, now or at later boots.
+  package var mounts: Bool {
+    !handlesOnlyFiles && runs("mount", "umount", "mkswap") || has("/etc/fstab", ">>/etc/fstab") || file == "/etc/fstab"
+  }
+
+  package var reboots: Bool {
+    let verbs: [String] = ["reboot", "shutdown", "poweroff", "halt"]
+    return file == nil && !has("-c")
+      && (verbs.contains(program ?? "")
+        || ["systemctl", "nohup", "exec"].contains(program) && verbs.contains(where: programs.contains)
+        || program == "init" && has("0", "6"))
+  }
+
   /// Whether the command moves the committed offsets of a group.
   package var resetsOffsets: Bool {
     has("--reset-offsets") && has("--execute") || has("--delete-offsets")

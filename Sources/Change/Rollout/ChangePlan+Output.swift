@@ -39,7 +39,7 @@ extension ChangePlan {
   /// Formats the plan as text: the changes to the brokers and topics, followed by the steps.
   ///
   /// Returns an empty string for a new cluster.
-  package func text(color: Bool) -> String {
+  package func text(color: Bool, hasHeading: Bool = true) -> String {
     if isNewCluster { return "" }
     let nodes = groups.map { group in
       let how =
@@ -53,7 +53,8 @@ extension ChangePlan {
     let steps = steps.enumerated().map { index, step in
       "  \(styled(isOne ? "next:" : "\(Self.stepLabel)\(index + 1):", color ? .note : nil)) \(step)\n"
     }
-    return "\(styled(directory, color ? .heading : nil))\n" + [nodes, topics, prerequisites, steps].joined().joined()
+    return (hasHeading ? "\(styled(directory, color ? .heading : nil))\n" : "")
+      + [nodes, topics, prerequisites, steps].joined().joined()
   }
 
   /// The plan as JSON: each node's action, and the steps.
@@ -83,12 +84,17 @@ extension ChangePlan {
 }
 
 extension DiagnosticCollector {
+  /// Removes the upgrade routes of clusters that have not been launched.
+  package mutating func removeRoutesOfDrafts() {
+    remove { $0.id == .upgradeRoute && $0.help?.bytewise.hasPrefix(UpgradeRoute.draftAdvice) == true }
+  }
+
   /// Removes the steps from the warnings, for a command that prints them as part of the plan.
   ///
   /// A rejected change and a draft have no plan, so their steps stay.
   package mutating func removeSteps() {
     if hasErrors || all.contains(where: { $0.id == .draftChange }) { return }
     removeNotes { $0.message.bytewise.hasPrefix(ChangePlan.stepLabel) }
-    remove(.upgradeRoute)
+    remove { $0.id == .upgradeRoute }
   }
 }

@@ -1,6 +1,7 @@
 import Catalog
 import Cluster
 import Diagnostics
+import Services
 import Text
 
 /// The changes that only the user can make, because `cluster.sh` doesn't know their launch templates or their DNS.
@@ -8,7 +9,8 @@ extension ChangePlan {
   static func prerequisites(of groups: [Group], _ files: [FileChange], in directory: String, _ cluster: Cluster)
     -> [String]
   {
-    [ownTemplate(groups, files, directory, cluster), ownRecords(groups, cluster)].compactMap(\.self)
+    [ownTemplate(groups, files, directory, cluster), ownRecords(groups, cluster), newAddress(groups, cluster)]
+      .compactMap(\.self)
   }
 
   /// Any change of the user-data counts.
@@ -37,6 +39,14 @@ extension ChangePlan {
     )
     return "if you use a launch template other than `\(cluster.name)-\(subdirectory)`, add a version to it with "
       + (content.isEmpty ? "the settings of \(template)" : formattedList(content))
+  }
+
+  private static func newAddress(_ groups: [Group], _ cluster: Cluster) -> String? {
+    guard cluster.externalClientListener.advertisesInstance, cluster.nodes.contains(where: { $0.address == nil }),
+      groups.contains(where: { $0.action == .replacement })
+    else { return nil }
+    return
+      "be ready to update your clients: the bootstrap address changes with the instance, and `cluster.sh roll` prints the new one"
   }
 
   private static func ownRecords(_ groups: [Group], _ cluster: Cluster) -> String? {

@@ -7,8 +7,8 @@ import Text
 
 /// Every step of an upgrade, from the release on which it began, and how far the cluster has come.
 ///
-/// A profile names only the next release. If that release is on the way from ZooKeeper to the newest release, the route
-/// continues to the newest release, so that its steps keep their numbers from one rollout to the next.
+/// A profile names only the next release. If that release is on the way from ZooKeeper to the recommended release, the route
+/// continues to that release, so that its steps keep their numbers from one rollout to the next.
 package struct UpgradeRoute: Sendable {
   /// The states of a cluster on one release, in the order in which an upgrade passes through them.
   enum Phase: Comparable {
@@ -78,6 +78,9 @@ package struct UpgradeRoute: Sendable {
     self.init(from: before, to: target, target.modes.contains(node.mode) ? node.mode : .kraft)
   }
 
+  static let draftAdvice: String =
+    "a new cluster needs none of these steps. For a running one, keep or restore its files, delete `draft: true`, and "
+
   /// Adds a note that lists the steps, unless the cluster has passed all that it can be seen to pass.
   package func report(isDraft: Bool = false, into diagnostics: inout DiagnosticCollector) {
     guard let current = currentIndex, let end = steps.last?.goal.release else { return }
@@ -94,9 +97,7 @@ package struct UpgradeRoute: Sendable {
         .upgradeRoute,
         "\(before.directory) is at step \(current + 1) of \(steps.count) of the upgrade from release \(origin.version) to \(end.text)",
         at: nil,
-        help: (isDraft
-          ? "a new cluster needs none of these steps. For a running one, keep or restore its files, delete `draft: true`, and "
-          : "")
+        help: (isDraft ? Self.draftAdvice : "")
           + "make one edit at a time. After each, run `render` and then `\(before.script) roll`"
           + (target.number < end ? ". Steps beyond release \(target.version) can wait" : ""),
         notes: notes.map { Diagnostic.Note($0, at: nil) }
@@ -136,11 +137,12 @@ package struct UpgradeRoute: Sendable {
 
   // MARK: The steps
 
-  /// Sets the steps, and returns whether they are the whole route from ZooKeeper to the newest release.
+  /// Sets the steps, and returns whether they are the whole route from ZooKeeper to a release without it.
   private mutating func follow(from start: Release, in mode: Release.Mode, to end: Release.Mode, isMigrating: Bool)
     -> Bool
   {
-    let whole = start.steps(in: mode, to: Release.all[0], .kraft) ?? []
+    let last: Release = target.modes.contains(.zookeeper) ? .recommended : target
+    let whole = start.steps(in: mode, to: last, .kraft) ?? []
     let passesTarget = whole.contains { step in
       if case .release(let release) = step { release.number == target.number } else { false }
     }

@@ -88,18 +88,24 @@ extension Cluster {
     return min(Int(retainedBytes / Double(max(seconds, 1))), throughputLimits[0].rate)
   }
 
-  /// The write rate that the data volumes sustain, and what warns before they fill up, as the end of a sentence.
+  /// `averageRate` as an amount of records a day, such as `9.7 GB`.
+  package var dailyVolume: String? {
+    guard let rate: Int = averageRate else { return nil }
+    let megabytes: Int = rate * 86_400 / 1_000_000
+    if megabytes < 1000 { return "\(megabytes) MB" }
+    return megabytes < 10_000 ? "\(megabytes / 1000).\(megabytes % 1000 / 100) GB" : "\(megabytes / 1000) GB"
+  }
+
+  /// How much the data volumes hold, and what warns before they fill up, as the end of a sentence.
   package var diskLimit: String {
-    let needs: String = tracksResources ? "" : " (with CloudFormation or Terraform)"
-    let alarms: String =
-      alarmReceiver == nil
-      ? "set `alarms`\(needs) for a warning before they fill up" : "`alarms` warns before they fill up"
-    guard case .seconds(let seconds) = retention, let rate = averageRate else {
-      return "hold \(capacity) GiB of records, which never expire by default; \(alarms)"
+    let warning: String =
+      alarmReceiver != nil
+      ? "; `alarms` warns before they fill up"
+      : tracksResources ? "; set `alarms` for a warning before they fill up" : ""
+    guard case .seconds(let seconds) = retention, let dailyVolume else {
+      return "hold \(capacity) GiB of records, which never expire by default\(warning)"
     }
-    let speed: String = rate < 1000 ? "\(rate) B/s" : "\(rate / 1000) kB/s"
-    return
-      "sustain writes of \(speed) with the default retention of \(duration(seconds: seconds)) and a margin of \(Self.marginPercent)%; \(alarms)"
+    return "can take \(dailyVolume) of records a day, kept for \(duration(seconds: seconds))\(warning)"
   }
 
   /// The projected usage of the data volumes at a given write rate.

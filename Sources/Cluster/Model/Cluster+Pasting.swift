@@ -14,7 +14,7 @@ extension Cluster {
   }
 
   /// Whether the cluster needs nothing but an instance with a volume and open ports, in any subnet.
-  package var needsOnlyPaste: Bool {
+  package var isStandalone: Bool {
     !needsHostNames && instanceMetadataPaths == ["local-ipv4"] && !hasGroups && createsSecurityGroup
       && nodeGroups[0].instanceProfile == nil && backupDays == nil && tunnelListener == nil && data.format == .ifUnused
       && nodes[0].zone == nil && nodes[0].address == nil && network.vpc == nil && network.subnets.isEmpty

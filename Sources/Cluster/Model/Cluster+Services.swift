@@ -35,7 +35,7 @@ extension Cluster: ClusterContext {
   }
 
   /// Whether the port carries only inter-broker traffic.
-  package func isInterBroker(_ ingressPort: IngressPort) -> Bool {
+  private func isInterBroker(_ ingressPort: IngressPort) -> Bool {
     clientListeners.contains { $0.port.value == ingressPort.port && isInterBroker($0) }
   }
 
@@ -50,7 +50,16 @@ extension Cluster: ClusterContext {
   }
 
   /// The ports that other hosts connect to.
-  package var ingressPorts: [IngressPort] { IngressPort.all(of: services.map(\.facts), in: self) }
+  ///
+  /// The security group, `plan`, the README and the diagram all use this list, or `openPorts`.
+  package var ingressPorts: [IngressPort] {
+    let ports: [IngressPort] = IngressPort.all(of: services.map(\.facts), in: self)
+    // The inter-broker listener of a standalone broker advertises a name that only its own containers resolve.
+    return isStandalone && network.clients.isEmpty ? ports.filter { !isInterBroker($0) } : ports
+  }
+
+  /// `ingressPorts`, and SSH if there are administrators.
+  package var openPorts: [IngressPort] { ingressPorts + (network.administrators.isEmpty ? [] : [.ssh]) }
 
   package func ingressPorts(on node: ClusterNode) -> [IngressPort] {
     IngressPort.all(of: services(on: node).map(\.facts), in: self)

@@ -23,9 +23,7 @@ package struct Ingress: Sendable {
   ///
   /// Without `network.clients`, the client ports are open to the VPC.
   package static func all(of cluster: Cluster) -> [Ingress] {
-    let ofVPC =
-      cluster.network.clients.isEmpty
-      ? cluster.ingressPorts.filter { $0.isForClients && !(cluster.needsOnlyPaste && cluster.isInterBroker($0)) } : []
+    let ofVPC: [IngressPort] = cluster.network.clients.isEmpty ? cluster.ingressPorts.filter(\.isForClients) : []
     let rules: [(source: Source, port: Int)] =
       SecurityGroupRule.all(of: cluster).map { ($0.range.map(Source.range) ?? .nodes, $0.port) }
       + ofVPC.map { (.vpc, $0.port) }

@@ -24,7 +24,7 @@ package struct SecurityGroupRule: Sendable {
   package static func all(of cluster: Cluster) -> [SecurityGroupRule] {
     let network = cluster.network
     var rules: [SecurityGroupRule] = []
-    for ingressPort in cluster.ingressPorts {
+    for ingressPort in cluster.openPorts {
       if ingressPort.forNodes {
         rules.append(SecurityGroupRule(port: ingressPort.port, what: ingressPort.purpose, range: nil))
       }
@@ -34,7 +34,6 @@ package struct SecurityGroupRule: Sendable {
         SecurityGroupRule(port: ingressPort.port, what: ingressPort.purpose, range: $0)
       }
     }
-    rules += network.administrators.map { SecurityGroupRule(port: 22, what: "SSH", range: $0) }
     // Remove duplicate rules. Services on different nodes can use the same port, and a profile can repeat a CIDR block.
     var taken: Set<String> = []
     return rules.filter { taken.insert("\($0.port) \($0.range ?? "")").inserted }

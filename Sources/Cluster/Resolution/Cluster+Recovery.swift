@@ -39,7 +39,7 @@ extension Cluster {
     invalidKeys.insert("release")
     if ["latest", "newest", "stable", "current"].contains(text.lowercased()) {
       report(
-        "set `release: \(newest.version)`, the latest known release. An exact version is required, because a cluster never upgrades automatically"
+        "set `release: \(Release.recommended.version)`, the recommended release. An exact version is required, because a cluster never upgrades automatically"
       )
       return newest
     }

@@ -27,9 +27,11 @@ extension Resolver {
       zone: pattern.zone,
       address: pattern.address?.value,
       instanceType: pattern.instanceType,
-      memory: pattern.memory ?? type?.memory ?? profile.instance.memory?.value ?? 0,
+      memory: pattern.memory ?? type?.memory ?? profile.instance.memory?.value
+        ?? InstanceType.estimate(for: pattern.instanceType.value)?.memory ?? 0,
       zooKeeperServerID: hasZooKeeper ? place : nil,
-      controllerID: hasControllers && place != nil ? pattern.id.value + (isIsolated ? Self.controllerIDs : 0) : nil
+      controllerID: hasControllers && place != nil
+        ? pattern.id.value + (hasSeparateControllers ? Self.controllerIDs : 0) : nil
     )
   }
 }

@@ -7,6 +7,16 @@ import Services
 extension Resolver {
   var services: [Profile.ServiceSettings] { adjustedForMigration(listedAndDefaultServices) }
 
+  /// See `Cluster.impliedServices`.
+  var impliedServices: Located<[String]>? {
+    guard let listed: [Profile.ServiceSettings] = profile.services, profile.keepsUnlistedServices,
+      listed.contains(where: { $0.name.value == Service.broker.name })
+    else { return nil }
+    let others: [String] = listed.map(\.name.value) + [Service.broker, .zookeeper, .controller].map(\.name)
+    let names: [String] = services.map(\.name.value).filter { !others.contains($0) }
+    return names.isEmpty ? nil : Located(names, at: listed.first?.name.location)
+  }
+
   /// The services that the profile lists, plus any default services.
   ///
   /// Add the default services if the profile has no `services` section, or if that section only changes settings.

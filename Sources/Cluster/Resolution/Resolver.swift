@@ -112,6 +112,7 @@ struct Resolver {
       image: profile.instance.image?.value,
       metadataHopLimit: profile.instance.metadataHopLimit?.value
     )
+    cluster.impliedServices = impliedServices
     return cluster
   }
 
@@ -174,7 +175,7 @@ struct Resolver {
   /// Whether every listener requires authentication.
   var isFullySecured: Bool { profile.security != nil && profile.security?.plaintext == nil }
 
-  var isIsolated: Bool { settings(of: .controller) != nil }
+  var hasSeparateControllers: Bool { settings(of: .controller) != nil }
 
   var countLocation: SourceRange? {
     switch profile.nodes {

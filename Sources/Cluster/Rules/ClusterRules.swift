@@ -10,7 +10,7 @@ enum ClusterRules {
   /// The rules whose result is the same for every delivery method.
   static let general: [any Rule<Resolution>] = [
     SupportRule(),
-    LaterPatchRule(),
+    LaterReleaseRule(),
     NodeRule(),
     QuorumSizeRule(),
     ZoneQuorumRule(),
@@ -60,6 +60,7 @@ enum ClusterRules {
     BootCommandRule(),
     IgnoredKeyRule(),
     CutOffRule(),
+    ScriptRule(),
   ]
 
   /// The rules that may depend on the delivery method.

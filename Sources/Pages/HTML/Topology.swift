@@ -104,7 +104,7 @@ struct Topology {
   }
 
   private static func audiences(of cluster: Cluster) -> [Audience] {
-    let ingressPorts = cluster.ingressPorts
+    let ingressPorts = cluster.openPorts
     let network = cluster.network
     func audience(_ who: String, _ otherwise: String, _ ranges: [String], _ ingressPorts: [IngressPort]) -> Audience? {
       if ingressPorts.isEmpty { return nil }
@@ -119,7 +119,7 @@ struct Topology {
         "Clients",
         " in the VPC",
         network.clients,
-        ingressPorts.filter { $0.isForClients && !cluster.isInterBroker($0) }
+        ingressPorts.filter(\.isForClients)
       ),
       audience(
         "Administrators",

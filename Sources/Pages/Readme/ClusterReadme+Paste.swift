@@ -94,11 +94,16 @@ extension ClusterReadme {
     return """
       Use these settings instead of the commands for the launch \(isShared ? "template" : "templates")\
       \(cluster.isPastedIntoGroups ? " and Auto Scaling" : ""), and follow the other steps. `cluster.sh` updates only the launch \
-      \(isShared ? "template `\(first.name)`" : "templates `\(first.name)` and so on"). If yours has another name, add a version to it after each render.
+      \(isShared ? "template `\(first.name)`" : "templates `\(first.name)` and so on"). If yours has another name, add a version to it after each render. \
+      \(ownCodeAdvice)
 
       \(template)\(cluster.isPastedIntoGroups ? "\n\n\(group)" : "")
       """
   }
+
+  static let ownCodeAdvice: String =
+    "In your own Terraform, CloudFormation or CDK, read `UserData` from `launch-template.json`, as docs/paste.md shows. "
+    + "Don't pass the user-data through `templatefile`, `Fn::Sub` or `addUserData`, which change it."
 
   static func image(of cluster: Cluster) -> String {
     let first = cluster.nodeGroups[0]
@@ -107,7 +112,7 @@ extension ClusterReadme {
   }
 
   /// A table of the settings that have a value.
-  private static func table(_ title: String, _ rows: [(setting: String, value: String?)]) -> String {
+  static func table(_ title: String, _ rows: [(setting: String, value: String?)]) -> String {
     "| \(title) | Value |\n| --- | --- |"
       + rows.compactMap { row in row.value.map { "\n| \(row.setting) | \($0) |" } }.joined()
   }

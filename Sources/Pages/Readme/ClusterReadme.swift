@@ -38,7 +38,10 @@ package enum ClusterReadme {
       details("Users and certificates", cluster.security.map { secured($0, cluster) } ?? ""),
       details("HTTP APIs", cluster.isSecured ? "" : examples(cluster)),
       details("Data volumes", disks(of: cluster)),
-      details("Review the user-data", review(of: cluster, encodings)),
+      details(
+        "Review the user-data",
+        review(of: cluster, encodings) + (cluster.usesAWSCLI ? "" : "\n\n\(ownCodeAdvice)")
+      ),
       details("IAM permissions", "\(permissions(cluster))\n\n\(exceptions(of: policy))"),
       details("Terraform", cluster.delivers(.terraform) ? terraform(cluster) : ""),
     ]
@@ -48,7 +51,7 @@ package enum ClusterReadme {
       \(isSingle(cluster) ? "One broker" : "\(cluster.nodes.count) brokers") of Kafka \(cluster.release.kafkaVersion) (Confluent Platform \
       \(cluster.release.version))\(upstream.map { ", based on \($0.markdownCode)" } ?? "")\(regionAndCost(of: cluster)).
       """
-    if cluster.needsOnlyPaste { return tidied("\(title)\n\n\(quickStart(recipe, encodings))") }
+    if cluster.isStandalone { return tidied("\(title)\n\n\(quickStart(recipe, encodings))") }
     let rest = """
       \(connect(cluster))
       ## 3. Check
@@ -159,13 +162,10 @@ package enum ClusterReadme {
 
   private static func ports(of cluster: Cluster, _ others: [OtherPort]) -> String {
     let rows =
-      cluster.ingressPorts.map { ingressPort in
-        "| \(ingressPort.port) | \(ingressPort.purpose) | \(cluster.isInterBroker(ingressPort) ? "nodes (optional for clients)" : ingressPort.audienceDescription) |"
-      }
+      cluster.openPorts.map { "| \($0.port) | \($0.purpose) | \($0.audienceDescription) |" }
       + [cluster.tunnelListener].compactMap(\.self).map {
         "| \($0.port.value) | Kafka, listener \($0.name.value) | localhost only, for `cluster.sh tunnel` |"
       }
-      + (cluster.network.administrators.isEmpty ? [] : ["| 22 | SSH | administrators |"])
       + cluster.portsWithoutLogin.map { "| \($0.port) | \($0.what), without authentication | localhost only |" }
       + others.map { port in
         let number = port.port ?? "any, for container port \(port.target)"
@@ -199,7 +199,7 @@ package enum ClusterReadme {
       return isHost ? String(first) : "Docker Hub"
     }
     let repository = (cluster.checkout.repository.removingPrefix("https://") ?? "").prefix(before: "/")
-    let aws = cluster.needsPermissions || cluster.usesAWSCLI && !cluster.needsOnlyPaste ? ["the AWS APIs"] : []
+    let aws = cluster.needsPermissions || cluster.usesAWSCLI && !cluster.isStandalone ? ["the AWS APIs"] : []
     return formattedList(["package mirrors", String(repository)] + Set(registries).sorted() + aws)
   }
 

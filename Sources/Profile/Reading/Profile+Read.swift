@@ -20,6 +20,8 @@ extension Reader {
     guard let top = open(document, Schema.profile, path: "", place: "") else { return nil }
     // Ignore the value of `extends`, because the base profile has already been merged into this one.
     _ = node("extends", in: top)
+    // Likewise, the scripts are already among the files of `cloud_config`.
+    _ = texts("scripts", in: top)
     let cluster = trackingErrors(forKey: "cluster") { $0.text("cluster", in: top) }
     let release = trackingErrors(forKey: "release") { $0.text("release", in: top) }
     let nodes = trackingErrors(forKey: "nodes") { $0.nodes(in: top) }

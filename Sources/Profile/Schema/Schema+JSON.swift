@@ -88,10 +88,18 @@ private struct SchemaWriter {
         let line = release.bytewise.split(separator: ".").prefix(2).joined(separator: "\\.")
         if lines.last != line { lines.append(line) }
       }
+      // The newest major version accepts later minor versions.
+      lines.append("\(Release.all[0].line.major)\\.[0-9]{1,2}")
       schema = [
         "anyOf": [
           ["enum": YAMLNode(.sequence(releases.map(YAMLNode.string)))],
           ["type": "string", "pattern": .string("^(\(lines.joined(separator: "|")))\\.[0-9]+$")],
+        ]
+      ]
+    case "instance.operating_system":
+      schema = [
+        "anyOf": [
+          YAMLNode(.mapping(schema)), ["type": "string", "pattern": .string(OperatingSystem.laterUbuntuPattern)],
         ]
       ]
     case "instance.type", "nodes[].instance_type":

@@ -120,6 +120,6 @@ extension Schema {
     ("network.clients", "cidr cidrs cidrblocks allowedcidrs allowedcidrblocks"),
     ("route53.zone_id", "hostedzone hostedzoneid route53zone route53zoneid"),
     ("delivery", "terraform cloudformation autoscaling launchtemplate"),
-    ("cloud_config", "userdata cloudinit"),
+    ("cloud_config", "userdata cloudinit"), ("scripts", "script userscript initscript bootscript"),
   ]
 }

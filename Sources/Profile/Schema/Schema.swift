@@ -227,6 +227,14 @@ package enum Schema {
       example: "{days: 7}",
       description: "enables daily EBS snapshots of the data volumes; see docs/recover.md"
     ),
+    Key(
+      "scripts",
+      .list(.text(nil)),
+      description: """
+        paths of shell scripts, relative to this file. Each runs once per instance, before the broker starts; see \
+        [Add a script](cloud-config.md#add-a-script)
+        """
+    ),
     Key("cloud_config", .mapping(cloudConfig), description: "additional cloud-init keys; see docs/cloud-config.md"),
   ])
 }

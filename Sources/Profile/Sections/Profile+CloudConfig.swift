@@ -38,6 +38,9 @@ extension Profile {
     package static let earlyScriptHelp =
       "add a script with `permissions: '0755'` to `write_files`, in /var/lib/cloud/scripts/per-instance or per-boot"
 
+    /// The directory on the node that gets the profile's `scripts`.
+    package static let scriptDirectory: String = "/usr/local/lib/kafka-node/scripts"
+
     /// Extra packages to install at boot.
     package let packages: [SystemPackage]
     /// All `cloud_config` keys except `packages`.
@@ -90,7 +93,7 @@ extension Reader {
       "cloud_config",
       "a mapping of keys to values",
       help:
-        "write cloud-config keys here, without `|`, because they are merged with the generated ones. Put a script under `runcmd`, "
+        "write cloud-config keys here, without `|`, because they are merged with the generated ones. List a script's file under `scripts`, "
         + "and copy in the keys of an included file or of an archive's parts. For a boothook, \(Profile.CloudConfig.earlyScriptHelp)"
     )
     return true

@@ -16,13 +16,19 @@ extension Schema {
       .choice(of: OperatingSystem.self),
       default: "amazon-linux-2023",
       example: "debian-13",
-      description: "`amazon-linux-2023`, `amazon-linux-2`, `ubuntu-24.04`, `ubuntu-22.04`, `debian-13` or `debian-12`"
+      description:
+        "`amazon-linux-2023`, `amazon-linux-2`, `ubuntu-24.04`, `ubuntu-22.04`, `debian-13` or `debian-12`. A later Ubuntu LTS is accepted with a warning"
     ),
     Key(
       "image",
       .text(.machineImage),
       example: "ami-0123456789abcdef0",
-      description: "id of an AMI with that operating system",
+      description: """
+        id of an AMI with that operating system, its root device name and its default user. The node installs Docker, git, \
+        xfsprogs, nvme-cli and, if it needs them, OpenSSL and the AWS CLI. The AMI must fit the instance type and `root_volume`, \
+        have nothing at the mount point, and have cloud-init, systemd, bash, curl, e2fsprogs, iproute and procps. `cluster.sh` \
+        needs the Systems Manager agent, which minimal AMIs lack, or else SSH from `network.administrators`
+        """,
       ifOmitted:
         "the newest AMI at the first `cluster.sh launch`, which is [then pinned](change.md#update-the-operating-system)"
     ),

@@ -63,7 +63,8 @@ extension ClusterSummary {
     let units = [(86_400, "day"), (3_600, "hour"), (60, "minute"), (1, "second")]
     let (unit, name) = units.first { seconds % $0.0 == 0 } ?? units[3]
     let time = "\(seconds / unit) \(name)\(seconds == unit ? "" : "s")"
-    return "\(size), kept for \(time): enough for an average of \(rate / 1000) kB/s across the cluster"
+    return
+      "\(size), kept for \(time): enough for \(cluster.dailyVolume ?? "") a day, or an average of \(rate / 1000) kB/s, across the cluster"
   }
 
   /// How full the volumes get at a given rate, with advice if they are too small.

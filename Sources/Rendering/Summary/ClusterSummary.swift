@@ -94,9 +94,7 @@ package struct ClusterSummary {
   }
 
   private var ports: [String] {
-    cluster.ingressPorts.map {
-      "\($0.port) for \(cluster.isInterBroker($0) ? "nodes" : $0.audienceDescription): \($0.purpose)"
-    }
+    cluster.openPorts.map { "\($0.port) for \($0.audienceDescription): \($0.purpose)" }
   }
 
   /// The encryption, users and unauthenticated ports of a secured cluster.

@@ -77,7 +77,15 @@ extension Service {
         "Connect would start with no connectors, because its group id or the names of its storage topics would change",
       diagnosticID: .connectChanged,
       plugins: Plugins(noun: "connectors", diagnosticID: .connectImageChanged)
-    )
+    ),
+    upgradeNotes: [
+      // Reproduced with the file connectors of Kafka 4.3.1 on 4.4.0.
+      UpgradeNote(
+        version: Version(8, 4, 0),
+        text:
+          "a connector that uses Kafka's `AppInfoParser` fails with NoClassDefFoundError: check your plugins against Kafka 4.4 first"
+      )
+    ]
   )
 }
 

@@ -85,11 +85,11 @@ extension Release {
     let versions = reference.versions
     if versions.contains(number) { return .compatible }
     let later = versions.first {
-      number < $0 && Release.named($0.text).map { !$0.isKnown && $0.line.kafka == kafka } == true
+      number < $0 && Release.named($0.text).map { !$0.hasBranch && $0.line.kafka == kafka } == true
     }
     if let later { return .laterPatch(later) }
     let other =
-      versions.first { Release.named($0.text) != nil } ?? (isConfluents ? reference.leadingVersion : nil)
+      versions.first { Release.named($0.text)?.line.isKnown == true } ?? (isConfluents ? reference.leadingVersion : nil)
     if let other { return .incompatible("is from release \(other.text), but the cluster uses \(version)") }
     if isConfluents, let named = reference.line {
       return named == (line.major, line.minor)

@@ -7,7 +7,7 @@ package struct IngressPort: Sendable {
   package let purpose: String
   /// Whether other nodes connect to the port.
   package let forNodes: Bool
-  package let isForClients: Bool
+  package var isForClients: Bool
   package let isForAdministrators: Bool
   /// Whether Prometheus scrapes the port.
   package var isForMetrics = false
@@ -17,6 +17,14 @@ package struct IngressPort: Sendable {
     [isForClients ? "clients" : nil, forNodes ? "nodes" : nil, isForAdministrators ? "administrators" : nil]
       .compactMap(\.self).joined(separator: ", ")
   }
+
+  package static let ssh: IngressPort = IngressPort(
+    port: 22,
+    purpose: "SSH",
+    forNodes: false,
+    isForClients: false,
+    isForAdministrators: true
+  )
 
   /// A port that only the other nodes connect to.
   static func forNodes(_ port: Int, _ what: String) -> IngressPort {

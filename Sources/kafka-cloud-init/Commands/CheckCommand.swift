@@ -37,6 +37,7 @@ enum CheckCommand {
     // These notes appear only in text output. Scripts may expect the JSON output to be an empty list for a valid profile.
     for rendering in renderings { rendering.rollout.order.route?.report(into: &run.diagnostics) }
     for rendering in run.hasErrors ? [] : renderings {
+      rendering.cluster.reportImpliedServices(into: &run.diagnostics)
       rendering.cluster.suggestID(into: &run.diagnostics)
       rendering.cluster.suggestAlarms(into: &run.diagnostics)
     }

@@ -26,7 +26,7 @@ extension Option {
   )
   static let asg = Option(
     "asg",
-    "Use one launch template and Auto Scaling group for all brokers; a replacement instance keeps the volume, broker id and host name"
+    "Write one user-data for all brokers, to paste into your own Auto Scaling group unless `--delivery` creates one; a replacement instance keeps the volume, broker id and host name"
   )
   static let instanceType = Option(
     "instance-type",

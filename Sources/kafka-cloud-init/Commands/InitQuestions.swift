@@ -53,7 +53,7 @@ struct InitQuestions {
     var profile = NewProfile(
       cluster: cluster,
       clusterID: invocation.value(of: .clusterID) ?? Self.randomID(),
-      release: invocation.value(of: .release) ?? Release.all[0].version,
+      release: invocation.value(of: .release) ?? Release.recommended.version,
       brokers: addresses.isEmpty ? brokers : addresses.count,
       host: invocation.value(of: .host)
         ?? (addresses.isEmpty ? "kafka\(brokers == 1 ? "" : "-{id}").\(cluster).internal" : "kafka-{id}")
@@ -245,7 +245,7 @@ struct InitQuestions {
     var profile = NewProfile(
       cluster: "new",
       clusterID: Self.randomID(),
-      release: Release.all[0].version,
+      release: Release.recommended.version,
       brokers: 1,
       host: "kafka.internal"
     )

@@ -25,7 +25,7 @@ enum RenderCommand {
       With `draft: true`, the files depend on the profile alone, until a launch is recorded. Otherwise they also depend on \
       the files already in that directory, which are taken to be running: `render` keeps the defaults and resources that \
       they had, lists the action that each node needs, rejects a change that would destroy the cluster, and writes a change \
-      that needs several rollouts one stage at a time.
+      that needs several rollouts one stage at a time. With `--stdout`, such a change only gets a warning, so run `check` first.
       """,
     options: [.output, .node, .stdout, .encoding, .delivery, .upstream, .set, .allowZoneChange, .check, .json],
     rules: [.needs(.node, .stdout), .excludes(.stdout, .check), .excludes(.stdout, .json)],
@@ -45,7 +45,9 @@ enum RenderCommand {
     // Hold the lock before reading, even in a new directory. Errors in the profile are reported before a failure to create it.
     var failure: FileError?
     do { try output.create() } catch { failure = error }
-    guard let renderings = run.renderings(for: .write), !run.hasErrors else { return run.finish() }
+    let result: [Rendering]? = run.renderings(for: .write)
+    run.diagnostics.removeRoutesOfDrafts()
+    guard let renderings: [Rendering] = result, !run.hasErrors else { return run.finish() }
     if let failure { throw failure }
     // Write every cluster to a staging directory before replacing any output. If a write fails, all output directories stay unchanged.
     var replacements: [DirectoryReplacement] = []
@@ -65,20 +67,12 @@ enum RenderCommand {
       }
       let plan = run.plan(of: changes, rendering)
       let color = (invocation.value(of: .color) ?? .auto).isOnOutput
-      summary += line(rendering, directory: place)
-      if changes.isEmpty { summary += "  nothing changes\n" }
-      // An unchanged draft still needs its next step.
-      if rendering.rollout.changes.isEmpty {
-        summary += "  the data volumes \(rendering.cluster.diskLimit)\n"
-        summary += "  \(styled("next:", color ? .note : nil)) \(nextStep(for: rendering, in: place))\n"
-      } else if !changes.isEmpty {
-        summary += plan.text(color: color)
-      }
+      summary += line(rendering, directory: place, isUnchanged: changes.isEmpty)
+      if !changes.isEmpty { summary += plan.text(color: color, hasHeading: false) }
       plans.append(plan)
-      let isEditedDraft = rendering.rollout.changes.isEmpty && kind(at: "\(place)/\(RenderManifest.path)") != nil
-      if !isEditedDraft, changes.contains(where: { $0.path.bytewise.hasSuffix("/user-data.yaml") }) {
-        run.diagnostics.addDeliveryNotes(for: rendering.cluster)
-      }
+      if kind(at: "\(place)/\(RenderManifest.path)") == nil { run.diagnostics.addDeliveryNotes(for: rendering.cluster) }
+      // Deleting a service's line can leave everything as it is.
+      if plan.isNewCluster { rendering.cluster.reportImpliedServices(into: &run.diagnostics) }
     }
     for replacement in replacements { try replacement.commit() }
     withExtendedLifetime(output) {}
@@ -92,32 +86,31 @@ enum RenderCommand {
     return status
   }
 
-  /// The summary shows the user-data size only if it is within this many bytes of EC2's limit.
-  private static let sizeMargin = 400
-
-  private static func line(_ rendering: Rendering, directory: String) -> String {
-    let nodes = rendering.cluster.nodes.count
-    let sizes = rendering.launches.map {
-      $0.document.count > UserData.limit ? $0.launchedBytes.count : $0.document.count
-    }
-    let size = sizes.max() ?? 0
-    let isTight = size > UserData.limit - sizeMargin
-    return "\(directory): \(nodes) \(nodes == 1 ? "node" : "nodes")"
-      + (rendering.rollout.order.stagePosition.map { ", in \($0)" } ?? "")
-      + "\(isTight ? "; user-data up to \(size) of the \(UserData.limit) bytes that EC2 allows" : "")\n"
+  /// The cluster's line: its state, and the file to paste or the command that deploys it.
+  private static func line(_ rendering: Rendering, directory: String, isUnchanged: Bool) -> String {
+    let count: Int = rendering.cluster.nodes.count
+    let facts: [String?] = [
+      "\(count) \(count == 1 ? "node" : "nodes")", rendering.rollout.order.stagePosition.map { "in \($0)" },
+      isUnchanged ? "nothing changes" : nil,
+    ]
+    return
+      "\(directory): \(facts.compactMap(\.self).joined(separator: ", ")); \(rendering.rollout.changes.isEmpty ? "next: " : "")\(nextStep(for: rendering, in: directory))\n"
   }
 
   private static func nextStep(for rendering: Rendering, in directory: String) -> String {
-    let cluster = rendering.cluster
-    let pages = "\(directory)/README.md (or index.html)"
-    guard cluster.launchMethod == .launchTemplate, let first = rendering.launches.first else {
-      if cluster.mayLaunchInWrongVPC { return "follow \(pages), which starts with choosing the VPC" }
-      return "\("\(directory)/\(ClusterScript.path)".asShellCommand) launch; \(pages) has the steps"
+    let cluster: Cluster = rendering.cluster
+    let first: RenderedNodeGroup = rendering.launches[0]
+    let file: String =
+      "\(directory)/\(first.launch.directoryName)/user-data.\(first.form.fileExtension)"
+      + (rendering.launches.count > 1 ? " (one for each broker)" : "")
+    // The plan has the steps for a running cluster.
+    if !rendering.rollout.changes.isEmpty { return "the user-data is \(file)" }
+    let steps: String = "\(directory)/README.md has the steps"
+    if cluster.launchMethod == .launchTemplate {
+      return "\(cluster.hasExampleZone ? "set `route53.zone_id`, render again, and " : "")paste \(file); \(steps)"
     }
-    let file = "\(directory)/\(first.launch.directoryName)/user-data.\(first.form.fileExtension)"
-    let others = rendering.launches.count > 1 ? " (one for each broker)" : ""
-    return
-      "\(cluster.hasExampleZone ? "set `route53.zone_id`, render again, and " : "")paste \(file) into a launch template\(others); \(pages) has every command"
+    if cluster.mayLaunchInWrongVPC { return "follow \(directory)/README.md, which starts with choosing the VPC" }
+    return "\("\(directory)/\(ClusterScript.path)".asShellCommand) launch; \(steps)"
   }
 
   private static func renderOne(_ invocation: Invocation) throws(FileError) -> ExitStatus {

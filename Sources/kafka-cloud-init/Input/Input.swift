@@ -57,6 +57,7 @@ struct Input {
     bases = []
     let document = document(of: profile, into: &found)
       .map { overrides.reduce($0) { $1.applied(to: $0, into: &found) } }
+      .map { ScriptFiles.added(to: $0, into: &found) }
     if let base = bases.first(where: { document?.sharesHosts(with: $0.tree) ?? false }) {
       found.warning(
         .sharedHosts,

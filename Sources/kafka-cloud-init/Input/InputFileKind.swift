@@ -26,7 +26,7 @@ struct InputFileKind {
     noun: "profile",
     description: "a file of keys and values such as `cluster`, `release` and `nodes`",
     exampleLines: [
-      "cluster: orders", "release: \(Release.all[0].version)", "nodes:", "  - {id: 1, host: kafka.example.com}",
+      "cluster: orders", "release: \(Release.recommended.version)", "nodes:", "  - {id: 1, host: kafka.example.com}",
     ],
     keys: Schema.topLevel,
     extensionPrefix: nil

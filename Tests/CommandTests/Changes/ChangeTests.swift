@@ -75,7 +75,7 @@ import Testing
     #expect(
       outcome.errors.hasPrefix(
         """
-        kafka-cloud-init: note: output/prod is at step 1 of 9 of the upgrade from release 7.1.0 to 8.3.0
+        kafka-cloud-init: note: output/prod is at step 1 of 9 of the upgrade from release 7.1.0 to 8.3.2
           help: make one edit at a time. After each, run `render` and then `./output/prod/cluster.sh roll`. Steps beyond \
         release 7.9.8 can wait
         kafka-cloud-init: note: step 1 (you are here): set `release: 7.9.8` with `inter.broker.protocol.version: 3.1` \

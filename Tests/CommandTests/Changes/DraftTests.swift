@@ -98,8 +98,11 @@ import Testing
     #expect(try scratch.run(["render", "orders", "--set", "data.mount=/srv/kafka"]).status == 0)
   }
 
-  @Test(arguments: ["8.3.0", "5.4.0"]) func `an upgrade of a draft prints its route first`(release: String) throws {
-    let errors = try render(["release=\(release)"], in: rendered()).errors
+  @Test(arguments: ["8.3.0", "5.4.0"])
+  func `an upgrade of a draft gets its route first from check, and none from render`(release: String) throws {
+    let scratch = try rendered()
+    let errors = try scratch.run(["check", "prod", "--set", "release=\(release)"]).errors
+    #expect(try !render(["release=\(release)"], in: scratch).errors.contains("is at step"))
     #expect(
       errors.hasPrefix("kafka-cloud-init: note: output/prod is at step 1 of ")
         && errors.contains("delete `draft: true`"),

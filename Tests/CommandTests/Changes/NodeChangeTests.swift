@@ -38,7 +38,7 @@ import Testing
     #expect(
       outcome.output.hasSuffix(
         """
-        output/kraft-prod
+        output/kraft-prod: 3 nodes; the user-data is output/kraft-prod/broker-1/user-data.yaml (one for each broker)
           brokers 1, 2 and 3: the change to `controller` and `broker` needs a restart
           first: if you use a launch template other than `kraft-prod-broker-ID`, add a version to it with the user-data \
         output/kraft-prod/broker-ID/user-data.yaml

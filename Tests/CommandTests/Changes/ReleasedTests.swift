@@ -23,7 +23,7 @@ import Testing
     outcome.errors.split(separator: "\n").filter { line in
       line.contains(#/: (note|warning|error): /#)
         && !line.contains(
-          #/out of support|resolve to the old address|has no `(cluster_id|alarms)`|the security fixes since|data-fix-pending|user-data of .* changes from/#
+          #/out of support|resolve to the old address|has no `cluster_id`|no alarm fires|the security fixes since|data-fix-pending|also runs|user-data of .* changes from/#
         )
     }
   }

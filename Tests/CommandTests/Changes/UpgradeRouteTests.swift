@@ -9,7 +9,7 @@ import Testing
     "{broker: {}, zookeeper: {environment: {KAFKA_OPTS: -Dzookeeper.snapshot.trust.empty=true}}}"
 
   private func position(in errors: String) -> String? {
-    errors.firstMatch(of: /is at step (\d+ of \d+) of the upgrade from release 5.3.1 to 8.3.0/).map { String($0.1) }
+    errors.firstMatch(of: /is at step (\d+ of \d+) of the upgrade from release 5.3.1 to 8.3.[02]/).map { String($0.1) }
   }
 
   @Test func `the route from 5.3.1 keeps its numbers until the last rollout`() throws {

@@ -135,7 +135,7 @@ import Testing
   @Test func `lists each release line with its details`() throws {
     let outcome = try Scratch().run(["catalog"])
     #expect(outcome.status == 0)
-    #expect(outcome.output.hasPrefix("8.3.0: Kafka 4.3, Java Temurin 25; KRaft mode; supported until "))
+    #expect(outcome.output.hasPrefix("8.4.0 to 8.4.1: Kafka 4.4, Java Temurin 25; KRaft mode; supported until "))
     #expect(
       outcome.output.contains(
         "\n5.3.1 to 5.3.8: Kafka 2.3.1, ZooKeeper 3.4.14, Java Zulu 8; ZooKeeper mode; support ended "

@@ -27,7 +27,8 @@ import Testing
     ("render --upstream o", ["other.txt", "other.yaml"]), ("render --upstream ~/o", ["~/other.txt", "~/other.yaml"]),
     ("render --upstream .h", [".hidden"]),
     ("render --set nodes.c", ["nodes.count="]), ("render --set=nodes.c", ["--set=nodes.count="]),
-    ("render --set release=8.3", ["release=8.3.0"]), ("render --set=lifecycle_hook=t", ["--set=lifecycle_hook=true"]),
+    ("render --set release=8.4", ["release=8.4.0", "release=8.4.1"]),
+    ("render --set=lifecycle_hook=t", ["--set=lifecycle_hook=true"]),
     ("render --set instance.type=m5.l", ["instance.type=m5.large"]),
     ("render --set nodes[2].instance_type=m5.l", ["nodes[2].instance_type=m5.large"]),
     ("render --set listeners[0].protocol=SASL_S", ["listeners[0].protocol=SASL_SSL"]),
@@ -37,7 +38,7 @@ import Testing
     ("compose --set cluster=x --color=never prod --node ", ["1", "2", "3"]), ("compose unknown --node ", []),
     ("render prod --delivery te", ["terraform"]),
     ("render prod --delivery terraform,l", ["terraform,launch-template"]), ("render prod --delivery=terraform,t", []),
-    ("init --release 8.3", ["8.3.0"]), ("findings zone-", ["zone-changed", "zone-quorum"]),
+    ("init --release 8.4", ["8.4.0", "8.4.1"]), ("findings zone-", ["zone-changed", "zone-quorum"]),
   ]
 
   private func scratch() throws -> Scratch {

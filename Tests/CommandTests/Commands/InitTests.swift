@@ -18,7 +18,7 @@ import Testing
     let outcome = try scratch.run(["init", "orders", "--cluster-id", Self.id])
     #expect(
       outcome.output == """
-        profiles/orders.yaml: 3 brokers of Kafka 4.3 (Confluent Platform 8.3.0), about 282 USD a month at us-east-1 prices
+        profiles/orders.yaml: 3 brokers of Kafka 4.3 (Confluent Platform 8.3.2), about 282 USD a month at us-east-1 prices
           next: kafka-cloud-init render orders
 
         """
@@ -28,7 +28,7 @@ import Testing
         cluster: orders
         # Distinguishes this cluster from others with the same name. Never change it.
         cluster_id: \(Self.id)
-        release: 8.3.0
+        release: 8.3.2
         # Any change is allowed until `cluster.sh launch`. If you launch another way, delete this line once the brokers run.
         draft: true
         # Clients and brokers must resolve these host names; {id} is the broker id.
@@ -155,8 +155,8 @@ import Testing
     let rendered = try scratch.run(["render", "new"])
     #expect(rendered.status == 0, "\(rendered.errors)")
     let next = form == "launch-template" ? "paste output/new/" : "./output/new/cluster.sh launch; "
-    #expect(rendered.output.contains("  next: \(next)"))
-    #expect(try scratch.run(["render", "new"]).output.contains("  nothing changes\n"))
+    #expect(rendered.output.contains("; next: \(next)"))
+    #expect(try scratch.run(["render", "new"]).output.contains(", nothing changes; "))
   }
 
   @Test(arguments: [[], ["--secure"], ["--release", "5.3.1"]])

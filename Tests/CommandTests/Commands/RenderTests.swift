@@ -48,15 +48,12 @@ import Testing
       ]
     )
     let lines = outcome.output.split(separator: "\n")
-    try #require(lines.count == 6)
-    #expect(lines[0] == "output/dev: 1 node")
-    #expect(lines[1].contains("writes of 112 kB/s") && lines[1].contains("set `alarms`"))
+    try #require(lines.count == 2)
     #expect(
-      lines[2]
-        == "  next: paste output/dev/broker-1/user-data.yaml into a launch template; "
-        + "output/dev/README.md (or index.html) has every command"
+      lines[0]
+        == "output/dev: 1 node; next: paste output/dev/broker-1/user-data.yaml; output/dev/README.md has the steps"
     )
-    #expect(lines[3].hasPrefix("output/prod: 3 nodes"))
+    #expect(lines[1].hasPrefix("output/prod: 3 nodes"))
   }
 
   @Test(arguments: ["new", "new/and/deeper", "new/", ".", "./new", "profiles/../new"])

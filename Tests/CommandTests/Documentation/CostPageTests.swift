@@ -32,7 +32,7 @@ import Testing
       let (created, plan) = try outputs(row[1])
       #expect(created.contains("about \(row[2]) USD a month"), "\(created)")
       for text in [
-        "cost       about \(row[2]) USD", "while stopped: about \(row[3]) USD", "an average of \(row[4]) across",
+        "cost       about \(row[2]) USD", "while stopped: about \(row[3]) USD", "an average of \(row[4]), across",
         "throughput at most \(row[5]) across",
       ] {
         #expect(plan.contains(text))

@@ -228,12 +228,42 @@ import Testing
         base64 --decode | cmp - output/quickstart/broker-1/user-data.yaml
       aws ec2 describe-security-groups --query 'sort(SecurityGroups[].IpPermissions[].FromPort)' --output text --group-ids \
         $(aws ec2 describe-instances --query 'Reservations[].Instances[].SecurityGroups[].GroupId' --output text)
+      unset INSTANCE GROUP VPC
       { \(blocks[blocks.count - 1]) } > log
       aws ec2 describe-volumes --query 'length(Volumes[?Size==`20`])'
       """,
       in: Scratch()
     )
     #expect(outcome.output == "\"TEMPLATE\"\nADDRESS:9092\n8081\t9092\n1\n", "\(outcome.errors)")
+  }
+
+  @Test(.enabled(if: hasTerraform, missingTerraform), arguments: ["text", "gzip"])
+  func `the user's own Terraform and CloudFormation deliver the user-data in any form`(form: String) throws {
+    let blocks = try MarkdownPage("docs/paste.md").blocks.filter { $0.section.hasPrefix("In your own") }.map(\.text)
+    let scratch = try Scratch()
+    let provider = "provider \"aws\" {\n  skip_requesting_account_id = true\n}\n"
+    try scratch.write(provider + blocks[0].replacing("orders-broker-1", with: "own-\(form)"), to: "main.tf")
+    let outcome = try #require(LocalAWS.shared).shell(
+      """
+      kafka-cloud-init() { "$PROGRAM" "$@" &> log; }
+      kafka-cloud-init init orders --brokers 1 --zones us-east-1a --delivery launch-template
+      echo 'user_data_form: \(form)' >> profiles/orders.yaml
+      kafka-cloud-init render orders
+      \(blocks[3])
+      AWS_SESSION_TOKEN=administrator terraform apply -auto-approve > log
+      echo '{}' > stack.json
+      \(blocks[1].replacing("orders-broker-1", with: "stack-\(form)"))
+      cfn-lint stack-with-broker.json
+      aws cloudformation create-stack --stack-name own-\(form) --template-body file://stack-with-broker.json > log
+      for name in own stack; do
+        aws ec2 describe-launch-template-versions --launch-template-name $name-\(form) --versions 1 --output text \\
+          --query 'LaunchTemplateVersions[].LaunchTemplateData.UserData' | base64 -d | gzip -dcf | cmp - output/orders/broker-1/user-data.yaml
+      done
+      """,
+      in: scratch,
+      withTerraform: true
+    )
+    #expect(outcome.status == 0, "\(outcome)")
   }
 
   @Test func `the steps create nothing for a company's domain that has no private hosted zone`() throws {

@@ -334,6 +334,7 @@ write_files:
     RemainAfterExit=yes
     Restart=on-failure
     StandardOutput=journal+console
+    EnvironmentFile=-/etc/environment
 - path: /etc/systemd/system/docker.service.d/kafka-node.conf
   content: |
     [Unit]
@@ -672,7 +673,7 @@ write_files:
     stop_node() {
       systemctl stop kafka-node
       stop_containers
-      echo "Stopped until the next reboot. To start: sudo kafka-node boot"
+      echo "Stopped until a reboot, or sudo kafka-node boot"
     }
     watch_volume() {
       while sleep 3; do
@@ -765,7 +766,7 @@ write_files:
       fi
     }
     stop_containers() {
-      rm -f $STOPPED_FOR_SPACE
+      rm -f $FULL_MARKER
       is_docker_active || stop_broker_process
       compose stop
     }
@@ -794,9 +795,12 @@ write_files:
     }
     use_aws() {
       PATH=/snap/aws-cli/current/bin:$PATH:/snap/bin
-      if ! is_installed aws; then
-        apt-get -qy install awscli || snap install aws-cli --classic
+      if is_installed apt-get; then
+        is_installed aws || apt-get -qy install awscli || snap install aws-cli --classic
+      else
+        is_installed aws || yum_install /usr/bin/aws
       fi
+      export no_proxy=169.254.169.254,${no_proxy-${NO_PROXY-}}
       AWS_DEFAULT_REGION=$(instance_metadata placement/region)
       export AWS_DEFAULT_REGION AWS_PAGER=
     }
@@ -1086,7 +1090,7 @@ write_files:
         is_running "$name" || fail "$name is not running."
       done
     }
-    STOPPED_FOR_SPACE=$RUN/stopped-for-space
+    FULL_MARKER=$RUN/full
     FULL_MESSAGE="$MOUNT is full. Enlarge the volume. Or stop the producers, delete $MOUNT/reserve, and shorten the retention."
     step_room() {
       is_volume_mounted || return 0
@@ -1108,18 +1112,18 @@ write_files:
     }
     has_free_space() {
       local limit=98
-      if [ -e $STOPPED_FOR_SPACE ]; then
+      if [ -e $FULL_MARKER ]; then
         limit=96
       fi
       (($(measure pcent "$MOUNT") <= limit))
     }
     stop_for_space() {
       local name
-      touch $STOPPED_FOR_SPACE
+      touch $FULL_MARKER
       for name in "${@:2}"; do
         if is_running "$name"; then
           log "stopping $name: $FULL_MESSAGE"
-          echo "$name" >> $STOPPED_FOR_SPACE
+          echo "$name" >> $FULL_MARKER
           docker kill -s "$1" "$name"
         fi
       done
@@ -1127,18 +1131,18 @@ write_files:
     restart_stopped() {
       local name
       for name in $BROKER_SERVICES; do
-        if grep -qsx "$name" $STOPPED_FOR_SPACE; then
+        if grep -qsx "$name" $FULL_MARKER; then
           log "starting $name: $MOUNT has free space."
           docker restart "$name"
         fi
       done
-      rm -f $STOPPED_FOR_SPACE
+      rm -f $FULL_MARKER
     }
     show_status() {
       local brokers is_up=true problems text
       brokers=$(list_brokers) || is_up=false
       problems=$(find_problems $is_up 2>&1) || true
-      text=$(describe_node "$brokers" "$problems" 2>&1) || true
+      text=$(print_status "$brokers" "$problems" 2>&1) || true
       if [ "$1" = --json ]; then
         print_json $is_up "$brokers" "$text"
       else
@@ -1155,7 +1159,7 @@ write_files:
     escape_json() {
       sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g'
     }
-    describe_node() {
+    print_status() {
       echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${1:-none}"
       echo "${2:-healthy}"
       df -h / "$MOUNT"

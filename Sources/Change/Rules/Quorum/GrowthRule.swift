@@ -1,7 +1,11 @@
 import Catalog
 import Cluster
 import Diagnostics
+import Services
 import State
+import Text
+
+extension Diagnostic.ID { static let unresolvableHost: Self = .init("unresolvable-host") }
 
 /// Rejects new controllers for a cluster that cannot add them.
 struct GrowthRule: Rule {
@@ -14,7 +18,20 @@ struct GrowthRule: Rule {
         .quorumChanged,
         "adding controllers needs release \(UpgradeStage.firstGrowth.text) or later, but the cluster runs \(release.version)",
         at: change.nodesLocation,
-        help: "keep the current nodes, and first upgrade to `release: \(Release.all[0].version)`"
+        help: "keep the current nodes, and first upgrade to `release: \(Release.recommended.version)`"
+      )
+      return
+    }
+    // Without a domain, a name can be in no hosted zone. Only a fixed address would put it into /etc/hosts.
+    if change.startingStage == .dynamicQuorum, let host: String = change.oldNode.host, !host.bytewise.contains("."),
+      change.cluster.nodes[0].address == nil
+    {
+      diagnostics.error(
+        .unresolvableHost,
+        "the cluster can't grow, because other nodes couldn't resolve `\(host)`, which has no domain",
+        at: change.nodesLocation,
+        help:
+          "first keep one node, set `nodes.host: kafka-{id}.\(change.cluster.name).internal`, render and roll. Then add the nodes"
       )
       return
     }

@@ -1,6 +1,7 @@
 import Cluster
 import Diagnostics
 import State
+import Text
 
 extension Diagnostic.ID { static let renamedHost: Self = .init("renamed-host") }
 
@@ -55,7 +56,9 @@ struct HostNameRule: ChangeRule {
   ///
   /// The broker then advertises the new name to every client, so clients must be able to resolve that name.
   private func planSingleBroker(in change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
-    guard let pair = change.pairs.first, let old = pair.before.host, let new = pair.after.host, old != new else {
+    guard let pair = change.pairs.first, let old = pair.before.host, let new = pair.after.host, old != new,
+      old.bytewise.contains(".") || change.cluster.needsHostNames
+    else {
       return .none
     }
     let step = "make both \(old) and \(new) resolve to the node until every client uses the new name"

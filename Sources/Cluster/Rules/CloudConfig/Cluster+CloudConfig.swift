@@ -1,4 +1,5 @@
 import Diagnostics
+import Profile
 import Text
 import YAML
 
@@ -22,7 +23,15 @@ extension Cluster {
 
   /// The user's scripts and commands that cloud-init runs, in order.
   var bootCommands: [YAMLNode] {
-    ownFiles.filter { $0.path.bytewise.hasPrefix("/var/lib/cloud/scripts/") }.map(\.content)
-      + (cloudConfig["runcmd"]?.sequence ?? [])
+    ownFiles.filter { Self.isBootScript($0.path) }.map(\.content) + (cloudConfig["runcmd"]?.sequence ?? [])
   }
+
+  static func isBootScript(_ path: String) -> Bool {
+    ["/var/lib/cloud/scripts/", "\(scriptDirectory)/"].contains(where: path.bytewise.hasPrefix)
+  }
+
+  package static let scriptDirectory: String = Profile.CloudConfig.scriptDirectory
+
+  /// Whether the profile lists `scripts`.
+  package var hasScripts: Bool { ownFiles.contains { $0.path.bytewise.hasPrefix("\(Self.scriptDirectory)/") } }
 }

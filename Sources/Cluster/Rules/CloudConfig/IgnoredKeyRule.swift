@@ -57,7 +57,7 @@ struct IgnoredKeyRule: Rule {
         }
       }
     }
-    for module in Self.modules where !module.systems.contains(system) {
+    for module in Self.modules where !module.systems.contains(system.nearestKnown) {
       warn(about: module.paths, "is not supported by cloud-init on \(system.rawValue)", help: module.help)
     }
     for (paths, version) in Self.additions where system.cloudInitVersion < version {

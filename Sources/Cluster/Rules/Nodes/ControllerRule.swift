@@ -14,7 +14,7 @@ struct ControllerRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let nodes = context.cluster.nodes
     if !context.resolver.hasControllers { return }
-    if context.resolver.isIsolated {
+    if context.resolver.hasSeparateControllers {
       let controllers = Dictionary(nodes.compactMap { node in node.controllerID.map { ($0, node.id) } }) { first, _ in
         first
       }

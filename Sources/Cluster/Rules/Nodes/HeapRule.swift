@@ -29,6 +29,7 @@ struct HeapRule: Rule {
           ?? "use an instance with more memory") + ", run fewer services, or set smaller heaps"
       )
     }
+    if !types.isEmpty { cluster.reportImpliedServices(into: &diagnostics) }
   }
 
   /// The smallest instance type in the node's family that has enough memory for its services' heaps.

@@ -31,7 +31,16 @@ struct InstanceTypeRule: Rule {
         help: "use an instance type with a supported architecture, such as m5.large"
       )
     }
-    if type == nil && context.profile.instance.memory == nil {
+    let isUnknown: Bool = type == nil && context.profile.instance.memory == nil
+    if isUnknown, let (family, memory) = InstanceType.estimate(for: pattern.instanceType.value) {
+      diagnostics.warning(
+        .unknownInstanceType,
+        "`\(pattern.instanceType.value)` is newer than any instance type that kafka-cloud-init knows, so it is taken to have "
+          + "\(memory) MiB of memory, like that size of `\(family)`",
+        at: pattern.instanceType.location,
+        help: "check that, and set `instance.memory` to confirm or correct it"
+      )
+    } else if isUnknown {
       // For the example in the help text, assume the usual memory of this instance size.
       let memory = Int(8192 * (InstanceType.multiple(of: pattern.instanceType.value) ?? 1))
       let example = memory < 1024 ? "\(memory)m" : "\(memory / 1024)g"

@@ -166,8 +166,8 @@ struct BrokerPropertyRule: Rule {
     let suggestion = SettingSuggestion(for: own, value: property.value.value, at: name.location, prefix: prefix)
     let home = prefix.isEmpty ? BrokerProperty.advice(onMisplaced: own) : nil
     let help = home ?? suggestion.help(among: known, using: &diagnostics)
-    // A name that resembles no property may belong to a plugin.
-    if diagnostics.nearest(to: own, in: known.map(\.name), at: name.location) == nil {
+    // A name that resembles no property may belong to a plugin, and an unknown release may have any new property.
+    if !context.release.isKnown || diagnostics.nearest(to: own, in: known.map(\.name), at: name.location) == nil {
       diagnostics.warning(
         .unknownProperty,
         message,

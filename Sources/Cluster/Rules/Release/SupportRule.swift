@@ -36,7 +36,10 @@ struct SupportRule: Rule {
       "release \(context.release.version) has been out of support since \(context.release.endOfSupport), and its images may be removed",
       at: context.profile.release.location,
       help:
-        "check that your nodes can pull \(context.release.facts(of: .broker)?.image ?? "its images"), or use mirrored images"
+        "check that your nodes can pull \(context.release.facts(of: .broker)?.image ?? "its images"), or use mirrored images. For a new cluster, "
+        + (["dev", "prod"].contains(context.cluster.name)
+          ? "use the profile `kraft-\(context.cluster.name)`"
+          : "run `init`, which writes release \(Release.recommended.version)")
     )
   }
 }

@@ -109,11 +109,15 @@ struct TopicSettingRule: Rule {
     } else {
       help = "use a setting from \"Topic Configs\" in the Kafka documentation, such as `retention.ms`"
     }
-    diagnostics.error(
-      .unknownProperty,
-      "Kafka \(context.cluster.release.kafkaVersion) has no topic setting `\(name.value)`",
-      at: name.location,
-      help: help
+    let mayBeNew: Bool = !context.release.isKnown && keys[name.value] == nil && others.isEmpty
+    diagnostics.append(
+      Diagnostic(
+        mayBeNew ? .warning : .error,
+        .unknownProperty,
+        "Kafka \(context.cluster.release.kafkaVersion) has no topic setting `\(name.value)`",
+        at: name.location,
+        help: help
+      )
     )
   }
 }

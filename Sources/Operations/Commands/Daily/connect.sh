@@ -9,8 +9,7 @@ run_connect() {
   load_resources
   instance=$(serving_instance)
   if [ "$ADVERTISED_FIELD" ]; then
-    servers=$(aws ec2 describe-instances --instance-ids $(instances id state=running) --query "Reservations[].Instances[].[$ADVERTISED_FIELD]" |
-      awk -v port="$ADVERTISED_PORT" 'NF && $1 != "None" {print $1 ":" port}' | paste -sd , -)
+    servers=$(advertised_servers)
     [ "$servers" ] || fail "no instance has a $ADVERTISED_FIELD, which the listener on port $ADVERTISED_PORT advertises. Use public subnets."
     # A host name without a domain has no DNS record.
     if [[ $BOOTSTRAP_SERVERS != *.* ]]; then listed=$servers; fi
@@ -32,4 +31,10 @@ run_connect() {
     printf '\nThe examples use the addresses that port %s advertises. They can change when an instance is stopped or replaced.\n' "$ADVERTISED_PORT"
   fi
   printf '%s\n' "${CLIENT_EXAMPLES//@SERVERS@/$servers}"
+}
+
+# Prints the bootstrap servers of the listener that advertises the instances' addresses.
+advertised_servers() {
+  aws ec2 describe-instances --instance-ids $(instances id state=running) --query "Reservations[].Instances[].[$ADVERTISED_FIELD]" |
+    awk -v port="$ADVERTISED_PORT" 'NF && $1 != "None" {print $1 ":" port}' | paste -sd , -
 }

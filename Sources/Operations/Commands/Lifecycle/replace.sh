@@ -51,11 +51,14 @@ plan_replacement() {
   if [ "$instance" ]; then
     plan_action terminate "$instance" \
       "Replace broker $1: stop Kafka, terminate $instance, and wait for a new instance${volume:+ with the data volume $volume}.${2:+ $2}"
+    if changes_address "$1"; then plan_step "The bootstrap address changes, because broker $1 advertises the address of its instance."; fi
     plan_successor "$1"
   else
     plan_new_instances "$1"
   fi
 }
+
+changes_address() { [[ $ADVERTISED_FIELD = Public* || ($ADVERTISED_FIELD && -z $(node "$1" address)) ]]; }
 
 # A node that is down cannot show its file, and must still be replaceable.
 plan_compose_changes() {
@@ -127,6 +130,7 @@ replace() {
   log "Broker $1: waiting for the new instance. This takes several minutes."
   wait_healthy "$3"
   log "Broker $1 is up"
+  if changes_address "$1"; then log "The bootstrap address is now $(advertised_servers). Update your clients."; fi
 }
 
 # Waits at most 10 minutes, and ignores a timeout: terminating an instance on a failed host can take hours.

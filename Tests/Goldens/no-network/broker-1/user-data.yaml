@@ -51,6 +51,7 @@ write_files:
     RemainAfterExit=yes
     Restart=on-failure
     StandardOutput=journal+console
+    EnvironmentFile=-/etc/environment
 - path: /etc/systemd/system/docker.service.d/kafka-node.conf
   content: |
     [Unit]

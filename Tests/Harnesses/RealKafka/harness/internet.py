@@ -25,15 +25,17 @@ REGISTRIES = ("registry-1.docker.io", "auth.docker.io", "index.docker.io", "ghcr
 SYSTEMS_MANAGER = f"ssm.{REGION}.amazonaws.com"
 # The endpoints that a node calls to claim a volume and to write its DNS record.
 AWS = (f"ec2.{REGION}.amazonaws.com", "route53.amazonaws.com")
+PROXY_PORT = 3128
 MEDIA_TYPE = "application/vnd.docker."
 
 
 class Internet:
-    """Scenarios may modify `down` (the hosts that do not respond), `parameters` (Parameter Store) and `images` (the registry)."""
+    """Scenarios may modify `down` (the hosts that do not respond), `parameters` (Parameter Store), `images` (the registry), and
+    `needs_proxy`, which closes every connection that does not use the HTTP proxy."""
 
     def __init__(self, address, gateway, certificate, repositories, log):
         self.gateway, self.repositories, self.images = gateway, repositories, {}
-        self.down, self.parameters = set(), {}
+        self.down, self.parameters, self.needs_proxy = set(), {}, False
         self.log_file, self.lock = open(log, "a", buffering=1), threading.Lock()
         # Without locally built images, use the real registries and git repositories.
         self.stand_ins = {GIT: Git} | dict.fromkeys(REGISTRIES, Registry) if has_kafka_runtime else {}
@@ -42,7 +44,7 @@ class Internet:
         self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         if certificate:
             self.tls.load_cert_chain(certificate)
-        for port in (80, 443):
+        for port in (80, 443, PROXY_PORT):
             listener = socket.create_server((address, port), backlog=64)
             threading.Thread(target=self.listen, args=(listener, port), daemon=True).start()
 
@@ -59,6 +61,11 @@ class Internet:
         """Handles one connection, logging network errors instead of raising them."""
         try:
             client.settimeout(300)
+            if port == PROXY_PORT:
+                port = accept_proxy_request(client)
+            elif self.needs_proxy:
+                self.log(address, port, wanted_host(client), "is blocked without the proxy")
+                return client.close()
             host = wanted_host(client)
             if host in self.down:
                 self.log(address, port, host, "is down")
@@ -75,6 +82,17 @@ class Internet:
         except OSError as error:
             self.log(address, port, "error:", error)
             client.close()
+
+
+def accept_proxy_request(client):
+    """Answers CONNECT (RFC 9110 section 9.3.6), and returns the target's port. Any other request goes to its server as it is."""
+    if client.recv(8, socket.MSG_PEEK | socket.MSG_WAITALL) != b"CONNECT ":
+        return 80
+    request = b""
+    while not request.endswith(b"\r\n\r\n") and (byte := client.recv(1)):
+        request += byte
+    client.sendall(b"HTTP/1.1 200 OK\r\n\r\n")
+    return 443
 
 
 def wanted_host(client):

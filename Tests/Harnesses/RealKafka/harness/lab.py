@@ -85,4 +85,4 @@ class Lab:
             volume.unlink()
         shutil.rmtree(self.folder / "work", ignore_errors=True)
         self.machines, self.notes = [], []
-        self.internet.down, self.internet.parameters = set(), {}
+        self.internet.down, self.internet.parameters, self.internet.needs_proxy = set(), {}, False

@@ -1,10 +1,14 @@
 """Scenarios for secured clusters."""
 import base64
 import gzip
+import json
 import random
+import re
 import textwrap
 
-from . import checks, security
+import yaml
+
+from . import checks, network, places, security
 from .authority import shared_authority
 from .clusters import check_cluster, start_nodes
 from .profile import settings
@@ -61,6 +65,23 @@ def bundled(lab):
     machine.wait_for_boot()
     checks.is_up(lab, machine)
     checks.records_are_there(lab, machine, checks.write_records(lab, machine))
+    return machine
+
+
+def documented_proxy():
+    """The manual's recipe, without the address of instance metadata, which the boot steps must reach directly anyway."""
+    block = re.search(r"## Use a proxy.*?```yaml\n(.*?)```", (places.checkout / "docs/cloud-config.md").read_text(), re.S)[1]
+    return json.dumps(yaml.safe_load(block.replace("proxy.example.internal", network.INTERNET).replace("169.254.169.254,", ""))["cloud_config"])
+
+
+@scenario("proxied", "a node whose only way out is a proxy runs its scripts, and gets its packages, bundle, images and checkout", profile="kraft-dev",
+          options=secured_options("broker") + settings("user_data_form=bundle", f"cloud_config={documented_proxy()}",
+                                                       f"scripts=[{places.checkout}/Tests/Harnesses/RealKafka/harness/guest/failing-script.sh]"))
+def proxied(lab):
+    lab.internet.needs_proxy = True
+    machine = bundled(lab)
+    checks.expect(machine.out("cat /root/script-runs"), "the broker is not there yet", "what the failing script wrote")
+    checks.expect_match(machine.out("kafka-node status"), "^checkout:done$", "the checkout")
 
 
 for name, profile, services in [("secured-dev", "kraft-dev", ["broker"]), ("secured-zookeeper", "dev", ["zookeeper", "broker"])]:

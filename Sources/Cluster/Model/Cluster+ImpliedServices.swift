@@ -1,0 +1,21 @@
+package import Diagnostics
+import Services
+import Text
+
+extension Diagnostic.ID { static let impliedServices: Self = .init("implied-services") }
+
+extension Cluster {
+  /// Says which services run because `services` only has settings, and how to get rid of them.
+  package func reportImpliedServices(into diagnostics: inout DiagnosticCollector) {
+    guard let implied: Located<[String]> = impliedServices else { return }
+    let kafka: [Service] = [.zookeeper, .controller, .broker]
+    let core: [String] = services.map(\.facts.service).filter { kafka.contains($0) }.map(\.name)
+    diagnostics.note(
+      .impliedServices,
+      "every entry under `services` has settings, so the cluster also runs \(formattedList(implied.value.map { "`\($0)`" }))",
+      at: implied.location,
+      help:
+        "to run only Kafka, write `services: [\(core.joined(separator: ", "))]`. An entry without settings makes the list complete"
+    )
+  }
+}
