@@ -64,23 +64,23 @@ package struct UserDataBuilder: Sendable {
 
   /// Prepares the parts of the user-data that all launch templates share.
   ///
-  /// `launches` has one list of nodes for each launch template.
-  package init(for launches: [[RenderedNode]], in cluster: Cluster) {
+  /// `nodeGroups` has one list of nodes for each launch template.
+  package init(for nodeGroups: [[RenderedNode]], in cluster: Cluster) {
     self.cluster = cluster
     isCompressed = cluster.userDataFormat.isCompressed
-    let networkCount: Int = launches.joined().map(\.networkCount).max() ?? 1
+    let networkCount: Int = nodeGroups.joined().map(\.networkCount).max() ?? 1
     let systemFiles: [NodeFile] = SystemFiles.all(of: cluster, networkCount: networkCount)
     let installed: [NodeFile] = systemFiles.filter { Self.canBeInstalledLater($0, in: cluster) }
     startCommands = installed.isEmpty ? SystemFiles.commands(of: cluster) : ["kafka-node units"]
     let script: BootScript = BootScript(
-      for: launches.flatMap(\.self),
+      for: nodeGroups.flatMap(\.self),
       in: cluster,
       installer: installed.isEmpty ? nil : SystemFiles.installer(of: installed, in: cluster)
     )
     self.script = script
     let acls = NodeFile.acls(of: cluster)
     bundle = cluster.bundle.map { _ in
-      let files = launches.flatMap { NodeFile.all(of: $0, in: cluster) } + acls
+      let files = nodeGroups.flatMap { NodeFile.all(of: $0, in: cluster) } + acls
       return NodeBundle(functions: script.bundled, files: files.filter(\.isBundled), below: cluster.bundlePath ?? "")
     }
     // cloud-init's schema requires the permissions as a string.
@@ -131,9 +131,9 @@ package struct UserDataBuilder: Sendable {
   /// The user-data of a launch template, which may be too large for EC2.
   ///
   /// `launchHash` is the hash by which `cluster.sh` recognises instances of this launch template.
-  package func userData(of launch: NodeGroup, _ nodes: [RenderedNode], launchHash: String) -> UserData {
+  package func userData(of nodeGroup: NodeGroup, _ nodes: [RenderedNode], launchHash: String) -> UserData {
     let files = NodeFile.all(of: nodes, in: cluster).compactMap(item) + commonFiles
-    let header = header(of: launch, launchHash: launchHash)
+    let header = header(of: nodeGroup, launchHash: launchHash)
     let tree: Mapping = tree(files)
     let userData = UserData(header: header, tree: tree, isCompressed: isCompressed)
     // The boundaries of version 0.6 include this second attempt.
@@ -177,12 +177,12 @@ package struct UserDataBuilder: Sendable {
   /// The comments at the top of the user-data.
   ///
   /// `cluster.sh` reads the first comment.
-  private func header(of launch: NodeGroup, launchHash: String) -> [String] {
+  private func header(of nodeGroup: NodeGroup, launchHash: String) -> [String] {
     let broker =
       cluster.hasVolumeIdentity
-      ? "any of the \(launch.nodes.count) brokers of \(cluster.name); a tag on its data volume sets the broker id"
-      : "broker \(launch.nodes[0].id) of \(cluster.name), \(launch.nodes[0].host)"
-    let id = cluster.hasVolumeIdentity ? "ID" : String(launch.nodes[0].id)
+      ? "any of the \(nodeGroup.nodes.count) brokers of \(cluster.name); a tag on its data volume sets the broker id"
+      : "broker \(nodeGroup.nodes[0].id) of \(cluster.name), \(nodeGroup.nodes[0].host)"
+    let id = cluster.hasVolumeIdentity ? "ID" : String(nodeGroup.nodes[0].id)
     let tags = Tag.identity(of: cluster).map { "\($0.key)=\($0.value)" } + ["\(Tag.brokerKey)=\(id)"]
     let hasAdvice: Bool = !cluster.userDataFormat.layout.isCondensed
     return [
@@ -192,7 +192,7 @@ package struct UserDataBuilder: Sendable {
       hasAdvice && !cluster.claimsVolumes
         ? "An Auto Scaling replacement starts empty without data.claim and route53." : nil,
       cluster.needsPermissions
-        ? launch.instanceProfile.map { "Requires the IAM role of instance profile \($0)." } : nil,
+        ? nodeGroup.instanceProfile.map { "Requires the IAM role of instance profile \($0)." } : nil,
       cluster.hostedZone.map { "Requires the Route 53 hosted zone \($0)." },
       bundle.map { _ in
         "Requires the bundle in Parameter Store\(cluster.usesAWSCLI ? ": ./cluster.sh upload-bundle" : ".")"

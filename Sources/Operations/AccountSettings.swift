@@ -7,10 +7,10 @@ import Diagnostics
 enum AccountSettings {
   static func all(of cluster: Cluster) -> [(name: String, value: String)] {
     let keys = [cluster.data.volume, cluster.rootVolume].filter(\.encrypted.value).map { $0.kmsKey?.value ?? "default" }
-    let images = cluster.nodeGroups.compactMap { launch in
-      launch.imageParameter.map { path in
-        let address = Terraform.inModule("\(Terraform.imageType).\(Terraform.imageKey(of: launch))")
-        return "\(CloudFormation.imageKey(of: launch)) \(path) \(address)"
+    let images = cluster.nodeGroups.compactMap { nodeGroup in
+      nodeGroup.imageParameter.map { path in
+        let address = Terraform.inModule("\(Terraform.imageType).\(Terraform.imageKey(of: nodeGroup))")
+        return "\(CloudFormation.imageKey(of: nodeGroup)) \(path) \(address)"
       }
     }
     let names = Architecture.allCases.map { MachineImage.of(cluster.operatingSystem, $0) }

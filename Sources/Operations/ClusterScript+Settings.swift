@@ -15,11 +15,11 @@ extension ClusterScript {
 
   static func settings(of cluster: Cluster) -> [Setting] {
     let network = cluster.network
-    let nodes = cluster.nodeGroups.flatMap { launch in
-      launch.nodes.map { node in
+    let nodes = cluster.nodeGroups.flatMap { nodeGroup in
+      nodeGroup.nodes.map { node in
         [
           String(node.id), node.host, node.zone?.value ?? "-", cluster.subnet(of: node) ?? "-", node.address ?? "-",
-          node.instanceType.value, launch.directoryName, launch.image,
+          node.instanceType.value, nodeGroup.directoryName, nodeGroup.image,
         ].joined(separator: " ")
       }
     }
@@ -159,9 +159,9 @@ extension ClusterScript {
     // The volume types are listed from slowest to fastest (Amazon EBS user guide, "Amazon EBS volume types").
     let slowerTypes = ["standard", "sc1", "st1", "gp2", "gp3", "io1", "io2"].prefix { $0 != type.rawValue }
     let backup: Backup? = Backup(of: cluster)
-    let groups = (cluster.launchMethod.hasGroups ? cluster.nodeGroups : []).map { launch in
-      let subnets = launch.nodes.zones.compactMap(cluster.network.subnet)
-      return "\(launch.name) \(launch.nodes.count) \(subnets.joined(separator: ","))"
+    let groups = (cluster.launchMethod.hasGroups ? cluster.nodeGroups : []).map { nodeGroup in
+      let subnets = nodeGroup.nodes.zones.compactMap(cluster.network.subnet)
+      return "\(nodeGroup.name) \(nodeGroup.nodes.count) \(subnets.joined(separator: ","))"
     }
     return [
       ("SCALING_GROUPS", groups.joined(separator: "\n")),

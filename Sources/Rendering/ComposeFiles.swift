@@ -22,9 +22,9 @@ struct ComposeFiles {
     var found = DiagnosticCollector()
     defer { diagnostics.append(contentsOf: found) }
     var size = 0
-    for launch in cluster.nodeGroups {
+    for nodeGroup in cluster.nodeGroups {
       var nodes: [RenderedNode] = []
-      for node in launch.nodes {
+      for node in nodeGroup.nodes {
         guard var file = ComposeFile.edited(upstream, for: node, in: cluster, into: &found) else {
           return nil
         }

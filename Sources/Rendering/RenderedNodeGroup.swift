@@ -24,7 +24,7 @@ package struct RenderedNodeGroup: Sendable {
   }
 
   /// The launch template's name, directory and image.
-  package var launch: NodeGroup { template.launch }
+  package var nodeGroup: NodeGroup { template.nodeGroup }
 
   /// The user-data, as cloud-init reads it.
   package var document: [UInt8] { userData.document }

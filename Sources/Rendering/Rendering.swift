@@ -15,8 +15,8 @@ import YAML
 /// The contents of `files` are generated on demand.
 package struct Rendering: Sendable {
   package let cluster: Cluster
-  /// The rendered launch templates, in the same order as `cluster.launches`.
-  package let launches: [RenderedNodeGroup]
+  /// The rendered launch templates, in the same order as `cluster.nodeGroups`.
+  package let nodeGroups: [RenderedNodeGroup]
   package let rollout: Rollout
   /// The files in the output directory that the previous render generated; nil if the directory was not read.
   package let previousFiles: GeneratedFileSet?
@@ -35,7 +35,7 @@ package struct Rendering: Sendable {
 
   init(_ resolved: ResolvedProfile, userData: UserDataPacker, rollout: Rollout, program: String, upstream: Source?) {
     cluster = userData.cluster
-    launches = userData.launches
+    nodeGroups = userData.nodeGroups
     builder = userData.builder
     self.rollout = rollout
     previousFiles = resolved.state?.generatedFiles
@@ -46,7 +46,7 @@ package struct Rendering: Sendable {
       of: cluster,
       files: {
         let template: [[UInt8]] = userData.cluster.delivers(.cloudformation) ? [templateFile.bytes] : []
-        return (userData.launches.map(\.document), [userData.launches[0].nodes[0].composeFile] + template)
+        return (userData.nodeGroups.map(\.document), [userData.nodeGroups[0].nodes[0].composeFile] + template)
       },
       stage: rollout.order.stage,
       abandonsUpgrade: rollout.order.abandonsUpgrade,
@@ -76,7 +76,8 @@ package struct Rendering: Sendable {
 
   private func checkTemplate(into diagnostics: inout DiagnosticCollector) {
     // Check only clusters with more than 16 launch templates, or with a bundle. Others never reach CloudFormation's limits.
-    guard cluster.delivers(.cloudformation), launches.count > TemplateFile.maxInlineLaunches || cluster.bundle != nil
+    guard cluster.delivers(.cloudformation),
+      nodeGroups.count > TemplateFile.maxInlineNodeGroups || cluster.bundle != nil
     else { return }
     let template = templateFile.template(asGzip: true)
     let excess = Self.maxEntries.compactMap { section, most -> (what: String, most: Int)? in
@@ -102,11 +103,11 @@ package struct Rendering: Sendable {
   ///
   /// In a tie, the first one wins.
   package var largest: RenderedNodeGroup? {
-    launches.max { $0.document.count < $1.document.count }
+    nodeGroups.max { $0.document.count < $1.document.count }
   }
 
   /// The size in bytes of each launch template's user-data after gzip compression.
   package var compressedSizes: [Int] {
-    launches.map { ($0.userData.gzip ?? gzip(builder.documentForGzip(of: $0.userData))).count }
+    nodeGroups.map { ($0.userData.gzip ?? gzip(builder.documentForGzip(of: $0.userData))).count }
   }
 }

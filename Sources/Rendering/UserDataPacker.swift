@@ -26,10 +26,10 @@ struct UserDataPacker {
   private(set) var manifestEntries: [Int: Mapping] = [:]
   /// The hash of each launch template's settings.
   private(set) var launchHashes: [String] = []
-  private(set) var launches: [RenderedNodeGroup] = []
+  private(set) var nodeGroups: [RenderedNodeGroup] = []
   /// The errors that make the user-data unusable.
   ///
-  /// If there are errors, `launches` is incomplete.
+  /// If there are errors, `nodeGroups` is incomplete.
   private(set) var errors = DiagnosticCollector()
   /// The CloudFormation template, if it was built to measure it.
   private(set) var template: [UInt8]?
@@ -82,7 +82,7 @@ struct UserDataPacker {
   /// Whoever deploys the template directly depends on that as others depend on the form. `user_data_form` lifts this limit.
   func fittingTemplate(compose: ComposeFiles, encoding: Encoding, carryover: Carryover) -> UserDataPacker {
     guard cluster.delivers(.cloudformation), cluster.requestedForm == nil, !errors.hasErrors,
-      launches.count <= TemplateFile.maxInlineLaunches
+      nodeGroups.count <= TemplateFile.maxInlineNodeGroups
     else { return self }
     func measured(_ packer: UserDataPacker) -> UserDataPacker {
       var packer: UserDataPacker = packer
@@ -125,7 +125,7 @@ struct UserDataPacker {
     if cluster.bundle == .fullWithMainSteps { return false }
     // A template that repeats the user-data for each node needs an S3 bucket. Prefer a bundle if it asks nothing of the user.
     return cluster.delivers(.cloudformation) && !cluster.usesAWSCLI && cluster.instanceProfile == nil
-      && cluster.userDataFormat.isCompressed && !CloudFormation.canShareText(of: launches.map(\.document))
+      && cluster.userDataFormat.isCompressed && !CloudFormation.canShareText(of: nodeGroups.map(\.document))
   }
 
   /// `earlier` is a complete attempt in the same form, whose manifest entries don't depend on the layout.
@@ -134,22 +134,22 @@ struct UserDataPacker {
     builder = UserDataBuilder(for: compose.nodes, in: cluster)
     manifestEntries = earlier?.manifestEntries ?? [:]
     var total = 0
-    for (launch, nodes) in zip(cluster.nodeGroups, compose.nodes) {
-      let template = LaunchTemplate(of: launch, in: cluster)
+    for (nodeGroup, nodes) in zip(cluster.nodeGroups, compose.nodes) {
+      let template = LaunchTemplate(of: nodeGroup, in: cluster)
       let launchHash: String =
         earlier?.launchHashes[launchHashes.count] ?? addManifestEntries(of: nodes, by: template, compose: compose)
       launchHashes.append(launchHash)
-      let userData = builder.userData(of: launch, nodes, launchHash: launchHash)
+      let userData = builder.userData(of: nodeGroup, nodes, launchHash: launchHash)
       total += userData.document.count
       if total * cluster.nodeGroups.count > Self.maxDocumentBytes * launchHashes.count {
         reportTotal()
         return
       }
       guard userData.isWithinSizeLimit else {
-        reportSize(of: userData, node: launch.nodes[0].id)
+        reportSize(of: userData, node: nodeGroup.nodes[0].id)
         return
       }
-      launches.append(RenderedNodeGroup(template: template, nodes: nodes, userData: userData, encoding: encoding))
+      nodeGroups.append(RenderedNodeGroup(template: template, nodes: nodes, userData: userData, encoding: encoding))
     }
   }
 
@@ -164,8 +164,8 @@ struct UserDataPacker {
 
   /// The nodes whose user-data was built.
   var nodes: [Rollout.NewNode] {
-    zip(launches, launchHashes).flatMap { launch, launchHash in
-      launch.nodes.map { node in
+    zip(nodeGroups, launchHashes).flatMap { nodeGroup, launchHash in
+      nodeGroup.nodes.map { node in
         let id = node.node.id
         return Rollout.NewNode(
           id: id,

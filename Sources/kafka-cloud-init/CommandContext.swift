@@ -55,15 +55,17 @@ struct CommandContext {
   ///
   /// `--node` is optional if the cluster has only one node, or if all nodes get the user-data to paste.
   mutating func renderedNode(for purpose: Pipeline.Purpose) -> (
-    cluster: Cluster, launch: RenderedNodeGroup, node: RenderedNode
+    cluster: Cluster, nodeGroup: RenderedNodeGroup, node: RenderedNode
   )? {
     guard let renderings = renderings(for: purpose),
       let id = chosenNode(in: renderings.map(\.cluster), for: purpose)?.id
     else {
       return nil
     }
-    for launch in renderings[0].launches {
-      if let node = launch.nodes.first(where: { $0.node.id == id }) { return (renderings[0].cluster, launch, node) }
+    for nodeGroup in renderings[0].nodeGroups {
+      if let node = nodeGroup.nodes.first(where: { $0.node.id == id }) {
+        return (renderings[0].cluster, nodeGroup, node)
+      }
     }
     return nil
   }

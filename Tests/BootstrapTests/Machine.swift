@@ -288,7 +288,7 @@ let steps = URL(fileURLWithPath: tests + "/../../Sources/Bootstrap/Steps").stand
 /// The files, by path, that the user-data of a profile's first launch template writes, and its bundle as /bundle.sh.
 func userDataFiles(profile: String) throws -> [String: String] {
   let rendering = try rendering(profile: profile)
-  let tree = try parsed(String(decoding: rendering.launches[0].document, as: UTF8.self))
+  let tree = try parsed(String(decoding: rendering.nodeGroups[0].document, as: UTF8.self))
   let bundle = rendering.files.first { $0.path == "bundle.sh" }.map { String(decoding: $0.bytes, as: UTF8.self) }
   let files = tree.mapping?["write_files"]?.sequence ?? []
   let written = Dictionary(

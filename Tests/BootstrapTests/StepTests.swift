@@ -83,7 +83,7 @@ struct StepTests {
       Source(name: "test", text: "cluster: prod\n" + Machine.plain),
       upstream: upstream
     )
-    let document = String(decoding: try #require(rendering, "\(diagnostics)").launches[0].document, as: UTF8.self)
+    let document = String(decoding: try #require(rendering, "\(diagnostics)").nodeGroups[0].document, as: UTF8.self)
     #expect(document.contains(#/ STEPS='.* checkout .*start /#))
     #expect(document.contains("COMPOSE_FILE='/opt/kafka-node/cp-all-in-one/docker-compose.yml'\n"))
   }

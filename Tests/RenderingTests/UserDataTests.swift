@@ -10,7 +10,7 @@ import YAML
 /// Generating the shared part of the user-data only once must not affect any node's document.
 @Suite struct UserDataTests {
   /// A cluster whose user-supplied files cover every way a YAML block scalar can end.
-  private func launches(_ encoding: Encoding) throws -> [RenderedNodeGroup] {
+  private func nodeGroups(_ encoding: Encoding) throws -> [RenderedNodeGroup] {
     let profile = """
       cluster: a-b
       release: 8.3.0
@@ -23,17 +23,17 @@ import YAML
 
       """
     let (rendering, diagnostics) = render(Source(name: "t.yaml", text: profile), encoding: encoding)
-    return try #require(rendering, "\(diagnostics.diagnostics)").launches
+    return try #require(rendering, "\(diagnostics.diagnostics)").nodeGroups
   }
 
   @Test func `file contents are preserved, including leading and trailing whitespace`() throws {
-    for launch in try launches(.plain) {
+    for nodeGroup in try nodeGroups(.plain) {
       var diagnostics = DiagnosticCollector()
-      let tree = YAMLNode.parse(Source(name: "u.yaml", bytes: launch.document), into: &diagnostics)?.mapping
+      let tree = YAMLNode.parse(Source(name: "u.yaml", bytes: nodeGroup.document), into: &diagnostics)?.mapping
       let files = try #require(tree?["write_files"]?.sequence, "\(diagnostics.diagnostics)")
       let texts = files.compactMap { $0.mapping?["content"]?.scalar?.text }
       #expect(texts.count == files.count)
-      #expect(texts[0].utf8.elementsEqual(launch.nodes[0].composeFile))
+      #expect(texts[0].utf8.elementsEqual(nodeGroup.nodes[0].composeFile))
       #expect(texts.contains("  b\n c\n") && texts.suffix(2) == ["a\n\n\n", "b"])
       #expect(tree?["runcmd"]?.sequence?.last?.scalar?.text == "c\nd\n\n")
       #expect(tree?["timezone"]?.scalar?.text == "UTC")
@@ -43,7 +43,7 @@ import YAML
   private func document(_ more: String) throws -> String {
     let profile = "cluster: a\nrelease: 8.3.0\nnodes: {count: 1, host: k.example.com, zones: [eu-west-1a]}\n\(more)\n"
     let (rendering, diagnostics) = render(Source(name: "t.yaml", text: profile))
-    return String(decoding: try #require(rendering, "\(diagnostics.diagnostics)").launches[0].document, as: UTF8.self)
+    return String(decoding: try #require(rendering, "\(diagnostics.diagnostics)").nodeGroups[0].document, as: UTF8.self)
   }
 
   @Test func `the header warns of an empty replacement, or lists the volume, role and zone that must exist`() throws {
@@ -69,8 +69,8 @@ import YAML
   }
 
   @Test func `gzip user-data decompresses to the launch's complete document`() throws {
-    for launch in try launches(.gzip) {
-      #expect(gunzipped(launch.encoded(.gzip)) == launch.document)
+    for nodeGroup in try nodeGroups(.gzip) {
+      #expect(gunzipped(nodeGroup.encoded(.gzip)) == nodeGroup.document)
     }
   }
 }

@@ -20,11 +20,11 @@ extension ChangePlan {
     -> String?
   {
     let changed = files.filter { if case .deleted = $0.content { false } else { true } }.map(\.path)
-    let launches = cluster.nodeGroups.filter { launch in
-      changed.contains { $0.bytewise.elementsEqual("\(launch.directoryName)/launch-template.json") }
+    let nodeGroups = cluster.nodeGroups.filter { nodeGroup in
+      changed.contains { $0.bytewise.elementsEqual("\(nodeGroup.directoryName)/launch-template.json") }
     }
-    guard cluster.launchMethod == .launchTemplate, let first = launches.first else { return nil }
-    let subdirectory = launches.count == 1 ? first.directoryName : "broker-ID"
+    guard cluster.launchMethod == .launchTemplate, let first = nodeGroups.first else { return nil }
+    let subdirectory = nodeGroups.count == 1 ? first.directoryName : "broker-ID"
     // If the user-data is also written in another encoding, that file is the one to paste.
     let userData = changed.compactMap { $0.removingPrefix("\(first.directoryName)/user-data.") }
     let file = (userData.first { $0 != "yaml" } ?? userData.first).map {

@@ -109,9 +109,9 @@ package struct ChangePlan: Sendable {
       files.filter { $0.path.bytewise.contains("/user-data.") }.map { $0.path.prefix(before: "/") }
     )
     var groups: [Group] = []
-    for launch in files.isEmpty || isRejected ? [] : cluster.nodeGroups {
-      let hasNewUserData = withNewUserData.contains(launch.directoryName[...])
-      for node in launch.nodes {
+    for nodeGroup in files.isEmpty || isRejected ? [] : cluster.nodeGroups {
+      let hasNewUserData = withNewUserData.contains(nodeGroup.directoryName[...])
+      for node in nodeGroup.nodes {
         let change = nodes[node.id]
         let action = change?.action ?? .launch
         var parts = change?.parts ?? []
@@ -235,14 +235,14 @@ package struct ChangePlan: Sendable {
 
   /// The step that adds nodes to a running cluster.
   static func launching(_ brokers: [Int], in directory: String, _ cluster: Cluster) -> String {
-    let (launch, who) = (launchCommand(in: directory, cluster), Group.name(of: brokers))
+    let (nodeGroup, who) = (launchCommand(in: directory, cluster), Group.name(of: brokers))
     if cluster.needsUserManagedGroup {
-      return "`\(launch)` creates blank data volumes for \(who). Then set the minimum, desired and maximum "
+      return "`\(nodeGroup)` creates blank data volumes for \(who). Then set the minimum, desired and maximum "
         + "capacity of your Auto Scaling group to \(cluster.nodes.count)"
     }
     return cluster.isLaunchedOnlyManually
       ? "launch \(who) with the commands in \(directory)/README.md, leaving out those for resources that exist"
-      : "`\(launch)` launches \(who)"
+      : "`\(nodeGroup)` launches \(who)"
   }
 
   /// The shell command that runs the `cluster.sh` in an output directory.

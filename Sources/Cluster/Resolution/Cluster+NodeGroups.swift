@@ -6,7 +6,7 @@ import Services
 extension Cluster {
   /// Builds the launch templates, using the profile's AMI and metadata hop limit if they are set.
   func nodeGroups(image: String?, metadataHopLimit hopLimit: Int?) -> [NodeGroup] {
-    func launch(_ name: String, directory: String, _ nodes: [ClusterNode]) -> NodeGroup {
+    func nodeGroup(_ name: String, directory: String, _ nodes: [ClusterNode]) -> NodeGroup {
       let newest = MachineImage.of(operatingSystem, nodes[0].architecture)
       return NodeGroup(
         name: "\(self.name)-\(name)",
@@ -18,8 +18,8 @@ extension Cluster {
         metadataHopLimit: hopLimit ?? self.metadataHopLimit(of: nodes)
       )
     }
-    if hasVolumeIdentity { return [launch("brokers", directory: "brokers", nodes)] }
-    return nodes.map { launch("broker-\($0.id)", directory: "broker-\($0.id)", [$0]) }
+    if hasVolumeIdentity { return [nodeGroup("brokers", directory: "brokers", nodes)] }
+    return nodes.map { nodeGroup("broker-\($0.id)", directory: "broker-\($0.id)", [$0]) }
   }
 
   /// The name of the IAM instance profile for a launch template.

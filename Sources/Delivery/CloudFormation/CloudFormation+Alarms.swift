@@ -32,7 +32,7 @@ extension CloudFormation {
       for (name, value) in alarm.condition { properties[name] = value }
       properties["AlarmActions"] = [topic]
       properties["OKActions"] = [topic]
-      let groups = stack.groups(before: alarm).map { YAMLNode.string("\(key($0.launch))Group") }
+      let groups = stack.groups(before: alarm).map { YAMLNode.string("\(key($0.nodeGroup))Group") }
       let words = alarm.name.bytewise.split(separator: "-").map { $0.prefix(1).uppercased() + $0.dropFirst() }
       resources["Alarm\(words.joined())"] = [
         "Type": "AWS::CloudWatch::Alarm", "DependsOn": YAMLNode(.sequence(groups)),

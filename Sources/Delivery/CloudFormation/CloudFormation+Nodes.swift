@@ -54,17 +54,17 @@ extension CloudFormation {
     hasCommonPolicy: Bool,
     to resources: inout Mapping
   ) {
-    let launch = group.launch
-    let key = key(launch)
+    let nodeGroup = group.nodeGroup
+    let key = key(nodeGroup)
     var data = group.template.fields
     let own = cluster.securityGroups.map(YAMLNode.string)
     let groups = own.isEmpty ? [attribute("Nodes", "GroupId")] : own
     if cluster.createsIAMRoles {
-      data["IamInstanceProfile"] = ["Arn": attribute("\(roleKey(launch, cluster))Profile", "Arn")]
+      data["IamInstanceProfile"] = ["Arn": attribute("\(roleKey(nodeGroup, cluster))Profile", "Arn")]
     }
     data["TagSpecifications"] = data["TagSpecifications"].map { adding(tags(of: group, in: cluster), to: $0) }
     data["UserData"] = userData
-    if launch.imageParameter != nil { data["ImageId"] = image(of: launch) }
+    if nodeGroup.imageParameter != nil { data["ImageId"] = image(of: nodeGroup) }
     var network = Mapping()
     if let interface = group.interface {
       // Create the network interface as its own resource, so that a replacement instance gets the same IP address.
@@ -83,17 +83,17 @@ extension CloudFormation {
       network["AvailabilityZones"] = [.string(interface.zone)]
     } else {
       data["SecurityGroupIds"] = YAMLNode(.sequence(groups))
-      network["VPCZoneIdentifier"] = YAMLNode(.sequence(launch.nodes.zones.map { ref(parameter(ofSubnetIn: $0)) }))
+      network["VPCZoneIdentifier"] = YAMLNode(.sequence(nodeGroup.nodes.zones.map { ref(parameter(ofSubnetIn: $0)) }))
       // List the zones as well as the subnets. Auto Scaling then rejects a subnet that is not in the data volume's zone
       // (Auto Scaling API, CreateAutoScalingGroup).
-      network["AvailabilityZones"] = YAMLNode(.sequence(launch.nodes.zones.map(YAMLNode.string)))
+      network["AvailabilityZones"] = YAMLNode(.sequence(nodeGroup.nodes.zones.map(YAMLNode.string)))
     }
     var template: Mapping = ["Type": "AWS::EC2::LaunchTemplate"]
     // Store a new bundle before any instance can launch with the user-data that needs it.
     let bundle = resources.entries.map(\.key).filter { $0.bytewise.hasPrefix(bundleKey) }
     if !bundle.isEmpty { template["DependsOn"] = .sequence(bundle.map(YAMLNode.string)) }
     template["Properties"] = [
-      "LaunchTemplateName": .string(launch.name), "LaunchTemplateData": YAMLNode(.mapping(data)),
+      "LaunchTemplateName": .string(nodeGroup.name), "LaunchTemplateData": YAMLNode(.mapping(data)),
     ]
     resources["\(key)Template"] = YAMLNode(.mapping(template))
 
@@ -130,7 +130,9 @@ extension CloudFormation {
     if !volumes.isEmpty {
       add(Tag.volumesKey, volumes.count == 1 ? volumes[0] : ["Fn::Join": [" ", YAMLNode(.sequence(volumes))]])
     }
-    if cluster.signalsStack { add(Tag.stackKey, ["Fn::Sub": .string("${AWS::StackName} \(key(group.launch))Group")]) }
+    if cluster.signalsStack {
+      add(Tag.stackKey, ["Fn::Sub": .string("${AWS::StackName} \(key(group.nodeGroup))Group")])
+    }
     return tags
   }
 
@@ -144,7 +146,7 @@ extension CloudFormation {
   }
 
   private static func properties(of group: AutoScalingGroup, in cluster: Cluster, network: Mapping) -> YAMLNode {
-    let template = "\(key(group.launch))Template"
+    let template = "\(key(group.nodeGroup))Template"
     let size = YAMLNode.string(String(group.size))
     var properties = Mapping()
     properties["AutoScalingGroupName"] = .string(group.name)

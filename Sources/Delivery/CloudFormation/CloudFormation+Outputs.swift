@@ -44,16 +44,16 @@ extension CloudFormation {
     add(
       "AutoScalingGroupNames",
       "Auto Scaling groups of the brokers",
-      joined(stack.groups.map { ref("\(key($0.launch))Group") })
+      joined(stack.groups.map { ref("\(key($0.nodeGroup))Group") })
     )
     add(
       "LaunchTemplateNames",
       "Launch templates of the brokers",
       .string(stack.groups.map(\.name).joined(separator: ","))
     )
-    for launch in stack.groups.map(\.launch) where launch.imageParameter != nil {
-      outputs["\(imageKey(of: launch))Id"] = [
-        "Description": "AMI of new instances", "Value": image(of: launch),
+    for nodeGroup in stack.groups.map(\.nodeGroup) where nodeGroup.imageParameter != nil {
+      outputs["\(imageKey(of: nodeGroup))Id"] = [
+        "Description": "AMI of new instances", "Value": image(of: nodeGroup),
       ]
     }
     if stack.securityGroup != nil {

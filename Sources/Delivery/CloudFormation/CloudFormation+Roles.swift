@@ -10,22 +10,22 @@ extension CloudFormation {
   static let commonPolicyKey = "NodesPolicy"
 
   /// The logical id prefix for a launch template's IAM role and instance profile.
-  static func roleKey(_ launch: NodeGroup, _ cluster: Cluster) -> String {
-    cluster.hasVolumeIdentity ? "" : key(launch)
+  static func roleKey(_ nodeGroup: NodeGroup, _ cluster: Cluster) -> String {
+    cluster.hasVolumeIdentity ? "" : key(nodeGroup)
   }
 
   /// Adds a role and an instance profile for each launch template, and returns whether the roles share a policy.
   static func addRoles(of stack: Stack, to resources: inout Mapping) -> Bool {
     let cluster = stack.cluster
-    let launches = stack.groups.map(\.launch)
-    let policies = launches.map { statements(of: $0, in: cluster) }
+    let nodeGroups = stack.groups.map(\.nodeGroup)
+    let policies = nodeGroups.map { statements(of: $0, in: cluster) }
     // Move common statements into a shared policy only if there are 2 to 16 roles. With more roles, finding the common
     // statements would be slow.
-    let isShared = (2...16).contains(launches.count)
+    let isShared = (2...16).contains(nodeGroups.count)
     let common = isShared ? policies[0].filter { one in policies.allSatisfy { $0.contains(one) } } : []
     let managed = AccessPolicy.managedPolicies(of: cluster)
-    for (launch, policy) in zip(launches, policies) {
-      let key = roleKey(launch, cluster)
+    for (nodeGroup, policy) in zip(nodeGroups, policies) {
+      let key = roleKey(nodeGroup, cluster)
       let own = policy.filter { !common.contains($0) }
       var role: Mapping = ["AssumeRolePolicyDocument": AccessPolicy.trustPolicy(of: cluster)]
       if !own.isEmpty {
@@ -41,7 +41,7 @@ extension CloudFormation {
     resources[commonPolicyKey] = [
       "Type": "AWS::IAM::Policy",
       "Properties": [
-        "PolicyName": "nodes", "Roles": YAMLNode(.sequence(launches.map { ref("\(roleKey($0, cluster))Role") })),
+        "PolicyName": "nodes", "Roles": YAMLNode(.sequence(nodeGroups.map { ref("\(roleKey($0, cluster))Role") })),
         "PolicyDocument": AccessPolicy.document(common.map(\.node)),
       ],
     ]
@@ -101,12 +101,12 @@ extension CloudFormation {
     static func == (one: Statement, other: Statement) -> Bool { one.text == other.text }
   }
 
-  private static func statements(of launch: NodeGroup, in cluster: Cluster) -> [Statement] {
+  private static func statements(of nodeGroup: NodeGroup, in cluster: Cluster) -> [Statement] {
     var place = arnScope
     // A node signals by the stack's name, for which AWS may check `stack/NAME/*` instead of the stack's id
     // (github.com/awslabs/ecs-refarch-continuous-deployment, issue 21). This pattern matches both.
     place.stack = cluster.signalsStack ? place.arn("cloudformation", "stack/${AWS::StackName}/*") : nil
-    return AccessPolicy.statements(of: launch, in: cluster, at: place).map { Statement(substituted($0)) }
+    return AccessPolicy.statements(of: nodeGroup, in: cluster, at: place).map { Statement(substituted($0)) }
   }
 
   private static let arnScope = AccessPolicy.ARNScope(
@@ -139,9 +139,9 @@ extension CloudFormation {
     guard before == nil, !cluster.hasGeneratedID, cluster.createsIAMRoles, !cluster.hasVolumeIdentity,
       !cluster.isSecured
     else { return }
-    var launch = cluster.nodeGroups[0]
-    launch.nodes = cluster.nodes
-    let policy = AccessPolicy.document(statements(of: launch, in: cluster).map(\.node))
+    var nodeGroup = cluster.nodeGroups[0]
+    nodeGroup.nodes = cluster.nodes
+    let policy = AccessPolicy.document(statements(of: nodeGroup, in: cluster).map(\.node))
     resources["Role"] = [
       "Type": "AWS::IAM::Role",
       "Properties": [

@@ -122,29 +122,29 @@ package enum CloudFormation {
   private static func metadata(of stack: Stack, _ reading: ReadableUserData?) -> YAMLNode {
     // Suppress cfn-lint's W3010 (hard-coded zones), because a volume must stay in its zone.
     var metadata: Mapping = ["cfn-lint": ["config": ["ignore_checks": ["W3010"]]]]
-    guard let reading, !reading.hasDynamicReference, let launch = stack.groups.first?.launch else {
+    guard let reading, !reading.hasDynamicReference, let nodeGroup = stack.groups.first?.nodeGroup else {
       return YAMLNode(.mapping(metadata))
     }
     var node = Mapping()
     node["About"] = .string(
       "For reference only. The launch templates hold the user-data as gzip, because EC2 limits it to 16,384 bytes. The full text is in "
-        + "\(launch.directoryName)/user-data.yaml. To read the deployed copy: aws ec2 describe-launch-template-versions\(stack.cluster.region.map { " --region \($0)" } ?? "") --launch-template-name "
-        + "\(launch.name) --versions \"\\$Latest\" --query \"LaunchTemplateVersions[].LaunchTemplateData.UserData\" --output text | "
+        + "\(nodeGroup.directoryName)/user-data.yaml. To read the deployed copy: aws ec2 describe-launch-template-versions\(stack.cluster.region.map { " --region \($0)" } ?? "") --launch-template-name "
+        + "\(nodeGroup.name) --versions \"\\$Latest\" --query \"LaunchTemplateVersions[].LaunchTemplateData.UserData\" --output text | "
         + "base64 --decode | gunzip"
     )
     switch reading {
     case .document(let document): node["UserData"] = .literal(String(decoding: document, as: UTF8.self))
     case .summary(let steps, let composeFile):
       node["Steps"] = .mapping(steps.map { ($0.step, .string($0.text)) })
-      node["ComposeFileOfBroker\(launch.nodes[0].id)"] = .literal(String(decoding: composeFile, as: UTF8.self))
+      node["ComposeFileOfBroker\(nodeGroup.nodes[0].id)"] = .literal(String(decoding: composeFile, as: UTF8.self))
     }
     metadata["Nodes"] = YAMLNode(.mapping(node))
     return YAMLNode(.mapping(metadata))
   }
 
   /// The logical id prefix for a launch template and its related resources, such as `Broker1`.
-  static func key(_ launch: NodeGroup) -> String {
-    launch.nodes.count == 1 && launch.directoryName != "brokers" ? "Broker\(launch.nodes[0].id)" : "Brokers"
+  static func key(_ nodeGroup: NodeGroup) -> String {
+    nodeGroup.nodes.count == 1 && nodeGroup.directoryName != "brokers" ? "Broker\(nodeGroup.nodes[0].id)" : "Brokers"
   }
 
   static func ref(_ name: String) -> YAMLNode { (["Ref": .string(name)] as YAMLNode).inFlow }
@@ -196,9 +196,9 @@ package enum CloudFormation {
           "ID of the existing KMS key of the cluster's CA, if an earlier stack left one. Keep this value in later updates",
       ]
     }
-    for launch in stack.groups.map(\.launch) {
-      guard let path = launch.imageParameter else { continue }
-      let key = imageKey(of: launch)
+    for nodeGroup in stack.groups.map(\.nodeGroup) {
+      guard let path = nodeGroup.imageParameter else { continue }
+      let key = imageKey(of: nodeGroup)
       parameters[key] = [
         "Type": "AWS::SSM::Parameter::Value<AWS::EC2::Image::Id>", "Default": .string(path),
         "Description": .string(
@@ -214,13 +214,13 @@ package enum CloudFormation {
   }
 
   /// The name of the parameter that resolves to the newest AMI.
-  package static func imageKey(of launch: NodeGroup) -> String {
-    launch.nodes[0].architecture == .aarch64 ? "ImageForArm" : "Image"
+  package static func imageKey(of nodeGroup: NodeGroup) -> String {
+    nodeGroup.nodes[0].architecture == .aarch64 ? "ImageForArm" : "Image"
   }
 
   /// An expression for the AMI id: the pinned AMI if one is set, otherwise the newest AMI.
-  static func image(of launch: NodeGroup) -> YAMLNode {
-    let key = imageKey(of: launch)
+  static func image(of nodeGroup: NodeGroup) -> YAMLNode {
+    let key = imageKey(of: nodeGroup)
     return (["Fn::If": [.string("Has\(key)Id"), ref("\(key)Id"), ref(key)]] as YAMLNode).inFlow
   }
 
@@ -232,7 +232,7 @@ package enum CloudFormation {
     if stack.cluster.caKeyAlias != nil {
       conditions["MakesAuthorityKey"] = (["Fn::Equals": [ref("AuthorityKeyId"), ""]] as YAMLNode).inFlow
     }
-    let images = stack.groups.map(\.launch).filter { $0.imageParameter != nil }.map { "\(imageKey(of: $0))Id" }
+    let images = stack.groups.map(\.nodeGroup).filter { $0.imageParameter != nil }.map { "\(imageKey(of: $0))Id" }
     for key in (stack.clientRules.isEmpty ? [] : moreClients) + images {
       conditions["Has\(key)"] = (["Fn::Not": [["Fn::Equals": [ref(key), ""]]]] as YAMLNode).inFlow
     }

@@ -41,18 +41,18 @@ package struct AccessPolicy {
   private static let version = "2012-10-17"
 
   private let cluster: Cluster
-  private let launch: NodeGroup
+  private let nodeGroup: NodeGroup
   private let scope: ARNScope
 
   /// The policy's path in the cluster's directory.
-  package static func path(of launch: NodeGroup, in cluster: Cluster) -> String {
-    cluster.hasVolumeIdentity ? "iam/policy.json" : "iam/policy-\(launch.directoryName).json"
+  package static func path(of nodeGroup: NodeGroup, in cluster: Cluster) -> String {
+    cluster.hasVolumeIdentity ? "iam/policy.json" : "iam/policy-\(nodeGroup.directoryName).json"
   }
 
   /// The IAM policy document for the nodes of a launch template.
   ///
   /// If `place` is nil, the ARNs use the cluster's region, with placeholders for the account and the hosted zone.
-  package static func document(of launch: NodeGroup, in cluster: Cluster, at place: ARNScope? = nil) -> YAMLNode {
+  package static func document(of nodeGroup: NodeGroup, in cluster: Cluster, at place: ARNScope? = nil) -> YAMLNode {
     let place =
       place
       ?? ARNScope(
@@ -61,15 +61,15 @@ package struct AccessPolicy {
         account: account,
         managedZone: zone
       )
-    return document(statements(of: launch, in: cluster, at: place))
+    return document(statements(of: nodeGroup, in: cluster, at: place))
   }
 
   static func document(_ statements: [YAMLNode]) -> YAMLNode {
     ["Version": .string(version), "Statement": YAMLNode(.sequence(statements))]
   }
 
-  static func statements(of launch: NodeGroup, in cluster: Cluster, at place: ARNScope) -> [YAMLNode] {
-    AccessPolicy(cluster: cluster, launch: launch, scope: place).statements
+  static func statements(of nodeGroup: NodeGroup, in cluster: Cluster, at place: ARNScope) -> [YAMLNode] {
+    AccessPolicy(cluster: cluster, nodeGroup: nodeGroup, scope: place).statements
   }
 
   /// The distinct ARNs of `instance.policies`.
@@ -155,7 +155,7 @@ package struct AccessPolicy {
   ///
   /// The volume and the instance need separate statements, because they have different condition keys.
   private var dataVolumeAccess: [YAMLNode] {
-    let ids = launch.nodes.map { YAMLNode.string(String($0.id)) }
+    let ids = nodeGroup.nodes.map { YAMLNode.string(String($0.id)) }
     let tags = Tag.identity(of: cluster).map { (key: $0.key, value: YAMLNode.string($0.value)) }
     func condition(_ tags: [(key: String, value: YAMLNode)]) -> YAMLNode {
       .mapping(tags.map { ("aws:ResourceTag/\($0.key)", $0.value) })
@@ -222,7 +222,7 @@ package struct AccessPolicy {
   ///
   /// A node may delete its DNS record only if the hosted zone was created with the cluster.
   private func record(in zone: String) -> YAMLNode {
-    let names = YAMLNode(.sequence(launch.nodes.map { .string($0.host.lowercased()) }))
+    let names = YAMLNode(.sequence(nodeGroup.nodes.map { .string($0.host.lowercased()) }))
     let values: YAMLNode = [
       "route53:ChangeResourceRecordSetsNormalizedRecordNames": names,
       "route53:ChangeResourceRecordSetsRecordTypes": ["A"],
@@ -302,7 +302,7 @@ package struct AccessPolicy {
     [
       "Effect": "Allow",
       "Action": ["autoscaling:CompleteLifecycleAction", "autoscaling:RecordLifecycleActionHeartbeat"],
-      "Resource": .string(arn("autoscaling", "autoScalingGroup:*:autoScalingGroupName/\(launch.name)")),
+      "Resource": .string(arn("autoscaling", "autoScalingGroup:*:autoScalingGroupName/\(nodeGroup.name)")),
     ]
   }
 }

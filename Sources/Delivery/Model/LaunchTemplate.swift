@@ -7,7 +7,7 @@ package import YAML
 
 /// A launch template, which each `delivery` method converts to its own syntax.
 package struct LaunchTemplate: Sendable {
-  package let launch: NodeGroup
+  package let nodeGroup: NodeGroup
   /// The launch template data without the user-data.
   let fields: Mapping
 
@@ -21,20 +21,20 @@ package struct LaunchTemplate: Sendable {
   /// Builds the launch template data for one or more nodes.
   ///
   /// Field names and defaults follow RequestLaunchTemplateData in the Amazon EC2 API reference.
-  package init(of launch: NodeGroup, in cluster: Cluster) {
-    let node = launch.nodes[0]
+  package init(of nodeGroup: NodeGroup, in cluster: Cluster) {
+    let node = nodeGroup.nodes[0]
     var data = Mapping()
-    data["ImageId"] = .string(launch.image)
+    data["ImageId"] = .string(nodeGroup.image)
     data["InstanceType"] = .string(node.instanceType.value)
     data["KeyName"] = cluster.keyName.map(YAMLNode.string)
-    data["IamInstanceProfile"] = launch.instanceProfile.map { ["Name": .string($0)] }
+    data["IamInstanceProfile"] = nodeGroup.instanceProfile.map { ["Name": .string($0)] }
     data["MetadataOptions"] = [
       // A hop limit of 1 keeps containers from reading the role's credentials.
       "HttpEndpoint": "enabled", "HttpTokens": "required",
-      "HttpPutResponseHopLimit": .integer(launch.metadataHopLimit),
+      "HttpPutResponseHopLimit": .integer(nodeGroup.metadataHopLimit),
     ]
     var devices: [YAMLNode] = [
-      ["DeviceName": .string(launch.rootDevice), "Ebs": Self.volume(cluster.rootVolume, deleteOnTermination: true)]
+      ["DeviceName": .string(nodeGroup.rootDevice), "Ebs": Self.volume(cluster.rootVolume, deleteOnTermination: true)]
     ]
     if !cluster.claimsVolumes {
       devices.append(
@@ -61,10 +61,10 @@ package struct LaunchTemplate: Sendable {
     }
     data["TagSpecifications"] = .sequence(
       ["instance", "volume"].map { resource in
-        ["ResourceType": .string(resource), "Tags": .sequence(Self.tags(of: resource, launch, cluster).map(\.pair))]
+        ["ResourceType": .string(resource), "Tags": .sequence(Self.tags(of: resource, nodeGroup, cluster).map(\.pair))]
       }
     )
-    self.launch = launch
+    self.nodeGroup = nodeGroup
     fields = data
   }
 
@@ -85,9 +85,9 @@ package struct LaunchTemplate: Sendable {
   ///
   /// If nodes find their data volumes by the broker id tag, the root volume doesn't get that tag. Otherwise a node
   /// could mistake a root volume for a data volume.
-  private static func tags(of resource: String, _ launch: NodeGroup, _ cluster: Cluster) -> [Tag] {
+  private static func tags(of resource: String, _ nodeGroup: NodeGroup, _ cluster: Cluster) -> [Tag] {
     let isClaimed = cluster.claimsVolumes && resource == "volume"
-    let node = launch.nodes.count == 1 ? launch.nodes[0] : nil
+    let node = nodeGroup.nodes.count == 1 ? nodeGroup.nodes[0] : nil
     let name = node?.host ?? cluster.name
     return Tag.all(name: isClaimed ? "\(name) root" : name, brokerID: isClaimed ? nil : node?.id, cluster)
   }

@@ -34,7 +34,7 @@ package struct Stack: Sendable {
   ///
   /// If the alarm were created before its brokers are up, it would fire immediately.
   func groups(before alarm: Alarm) -> [AutoScalingGroup] {
-    groups.filter { group in alarm.brokerID.map { id in group.launch.nodes.contains { $0.id == id } } ?? true }
+    groups.filter { group in alarm.brokerID.map { id in group.nodeGroup.nodes.contains { $0.id == id } } ?? true }
   }
 
   /// Whether Terraform admits clients from the VPC's secondary CIDR blocks; never true for a cluster that was rendered without them.
@@ -72,25 +72,25 @@ package struct AutoScalingGroup: Sendable {
   /// AZRebalance launches a new instance before it terminates the old one. The new instance would find no free data volume.
   package static let suspendedProcess = "AZRebalance"
 
-  var launch: NodeGroup { template.launch }
-  var name: String { launch.name }
-  var size: Int { launch.nodes.count }
+  var nodeGroup: NodeGroup { template.nodeGroup }
+  var name: String { nodeGroup.name }
+  var size: Int { nodeGroup.nodes.count }
   /// The data volumes that are listed by id in an instance tag.
   ///
   /// A node uses the ids to distinguish these volumes from older volumes that have the same tags.
-  var namedVolumes: [DataVolume] { launch.canNameVolumes ? volumes : [] }
+  var namedVolumes: [DataVolume] { nodeGroup.canNameVolumes ? volumes : [] }
   /// The strategy that a multi-zone Auto Scaling group uses to choose the zone of a new instance.
   ///
   /// A replacement must start in the zone of the instance that it replaces, because the free data volume is there.
   ///
   /// Source: Amazon EC2 Auto Scaling user guide, "Availability Zone distribution".
-  var distribution: String? { launch.nodes.zones.count > 1 ? "balanced-only" : nil }
+  var distribution: String? { nodeGroup.nodes.zones.count > 1 ? "balanced-only" : nil }
 
   fileprivate init(of template: LaunchTemplate, in cluster: Cluster) {
     self.template = template
     hook = LifecycleHook(of: cluster)
-    volumes = cluster.claimsVolumes ? template.launch.nodes.map { DataVolume(of: $0, in: cluster) } : []
-    let node = template.launch.nodes[0]
+    volumes = cluster.claimsVolumes ? template.nodeGroup.nodes.map { DataVolume(of: $0, in: cluster) } : []
+    let node = template.nodeGroup.nodes[0]
     if let address = node.address, let zone = node.zone?.value {
       interface = NetworkInterface(
         address: address,

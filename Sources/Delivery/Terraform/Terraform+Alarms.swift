@@ -36,7 +36,9 @@ extension Terraform {
       for (name, value) in alarm.condition { arguments[Self.snakeCase(name)] = value }
       arguments["alarm_actions"] = [topic]
       arguments["ok_actions"] = [topic]
-      let groups = stack.groups(before: alarm).map { YAMLNode.string("aws_autoscaling_group.\(Self.key($0.launch))") }
+      let groups = stack.groups(before: alarm).map {
+        YAMLNode.string("aws_autoscaling_group.\(Self.key($0.nodeGroup))")
+      }
       arguments["depends_on"] = YAMLNode(.sequence(groups))
       resources.add(
         "aws_cloudwatch_metric_alarm",

@@ -56,7 +56,7 @@ extension Terraform {
 
   /// Terraform expressions for the names of the brokers' Auto Scaling groups or launch templates, depending on `type`.
   private func names(of type: String) -> YAMLNode {
-    YAMLNode(.sequence(stack.groups.map { .string("${\(type).\(Self.key($0.launch)).name}") }))
+    YAMLNode(.sequence(stack.groups.map { .string("${\(type).\(Self.key($0.nodeGroup)).name}") }))
   }
 
   private var bootstrapServers: YAMLNode {

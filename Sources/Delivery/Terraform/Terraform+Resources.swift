@@ -74,9 +74,9 @@ extension Terraform {
       )
     }
     for (group, userData) in zip(stack.groups, userData) {
-      if stack.cluster.createsIAMRoles { addRole(of: group.launch, to: &resources) }
+      if stack.cluster.createsIAMRoles { addRole(of: group.nodeGroup, to: &resources) }
       add(group, userData, to: &resources)
-      for volume in group.volumes { add(volume, of: group.launch, to: &resources) }
+      for volume in group.volumes { add(volume, of: group.nodeGroup, to: &resources) }
     }
     if let alias = stack.cluster.caKeyAlias { addCAKey(alias, to: &resources) }
     if let backup = Backup(of: stack.cluster) { add(backup, to: &resources) }
@@ -86,10 +86,10 @@ extension Terraform {
 
   private static let bundleType = "aws_ssm_parameter"
 
-  static func key(_ launch: NodeGroup) -> String { launch.directoryName.bytewise.replacing("-", with: "_") }
+  static func key(_ nodeGroup: NodeGroup) -> String { nodeGroup.directoryName.bytewise.replacing("-", with: "_") }
 
-  static func roleKey(_ launch: NodeGroup, _ cluster: Cluster) -> String {
-    cluster.hasVolumeIdentity ? sharedRoleKey : key(launch)
+  static func roleKey(_ nodeGroup: NodeGroup, _ cluster: Cluster) -> String {
+    cluster.hasVolumeIdentity ? sharedRoleKey : key(nodeGroup)
   }
 
   /// The resource name of the role that all instances share.
@@ -106,9 +106,9 @@ extension Terraform {
     .string("tags[\"\(Tag.clusterKey)\"]"), .string("tags_all[\"\(Tag.clusterKey)\"]"),
   ]
 
-  private func addRole(of launch: NodeGroup, to resources: inout Resources) {
-    let key = Self.roleKey(launch, stack.cluster)
-    let name = launch.instanceProfile.map(YAMLNode.string) ?? .null
+  private func addRole(of nodeGroup: NodeGroup, to resources: inout Resources) {
+    let key = Self.roleKey(nodeGroup, stack.cluster)
+    let name = nodeGroup.instanceProfile.map(YAMLNode.string) ?? .null
     resources.add(
       "aws_iam_role",
       key,
@@ -119,7 +119,7 @@ extension Terraform {
       key,
       [
         "name": "boot", "role": .string("${aws_iam_role.\(key).id}"),
-        "policy": Self.json(AccessPolicy.document(of: launch, in: stack.cluster)),
+        "policy": Self.json(AccessPolicy.document(of: nodeGroup, in: stack.cluster)),
       ]
     )
     let policies = AccessPolicy.managedPolicies(of: stack.cluster)
@@ -174,7 +174,7 @@ extension Terraform {
   }
 
   private func add(_ group: AutoScalingGroup, _ userData: UserDataFile, to resources: inout Resources) {
-    let key = Self.key(group.launch)
+    let key = Self.key(group.nodeGroup)
     var template = Mapping()
     template["name"] = .string(group.name)
     template["update_default_version"] = true
@@ -184,13 +184,13 @@ extension Terraform {
       template[Self.snakeCase(entry.key)] = Self.arguments(entry.value)
     }
     template["user_data"] = Self.content(of: userData)
-    if group.launch.imageParameter != nil {
-      template["image_id"] = .string("${\(Self.imageType).\(Self.imageKey(of: group.launch)).output}")
+    if group.nodeGroup.imageParameter != nil {
+      template["image_id"] = .string("${\(Self.imageType).\(Self.imageKey(of: group.nodeGroup)).output}")
     }
     template["vpc_security_group_ids"] = securityGroups
     template["security_group_ids"] = nil
-    template["iam_instance_profile"] = group.launch.instanceProfile.map { name in
-      let made = YAMLNode.string("${aws_iam_instance_profile.\(Self.roleKey(group.launch, stack.cluster)).name}")
+    template["iam_instance_profile"] = group.nodeGroup.instanceProfile.map { name in
+      let made = YAMLNode.string("${aws_iam_instance_profile.\(Self.roleKey(group.nodeGroup, stack.cluster)).name}")
       return ["name": stack.cluster.createsIAMRoles ? made : Self.literal(name)]
     }
     template["tag_specifications"] = .sequence(
@@ -219,7 +219,7 @@ extension Terraform {
       ]
       network["availability_zones"] = [.string(interface.zone)]
     } else {
-      network["vpc_zone_identifier"] = YAMLNode(.sequence(group.launch.nodes.zones.map(subnet)))
+      network["vpc_zone_identifier"] = YAMLNode(.sequence(group.nodeGroup.nodes.zones.map(subnet)))
     }
     // Store a new bundle before any instance can launch with the user-data that needs it.
     let bundle = resources.addresses.filter { $0.bytewise.hasPrefix("\(Self.bundleType).") }
@@ -243,7 +243,7 @@ extension Terraform {
   }
 
   private func arguments(of group: AutoScalingGroup, network: Mapping) -> YAMLNode {
-    let template = "aws_launch_template.\(Self.key(group.launch))"
+    let template = "aws_launch_template.\(Self.key(group.nodeGroup))"
     var arguments = Mapping()
     arguments["name"] = .string(group.name)
     arguments["min_size"] = .integer(group.size)
@@ -287,7 +287,7 @@ extension Terraform {
       group.volumes.map { Self.volumeAddress($0.brokerID) }
       + (stack.securityGroup == nil ? [] : ["aws_vpc_security_group_egress_rule.all"])
       + (stack.securityGroup?.rules.filter { $0.range == nil }.map { "\(Self.ruleType).\(Self.name(of: $0))" } ?? [])
-      + (stack.cluster.createsIAMRoles ? ["aws_iam_role_policy.\(Self.roleKey(group.launch, stack.cluster))"] : [])
+      + (stack.cluster.createsIAMRoles ? ["aws_iam_role_policy.\(Self.roleKey(group.nodeGroup, stack.cluster))"] : [])
       + (stack.cluster.managedZone == nil ? [] : ["aws_route53_record.missing"])
     if !needed.isEmpty { arguments["depends_on"] = YAMLNode(.sequence(needed.map(YAMLNode.string))) }
     return YAMLNode(.mapping(arguments))
@@ -298,7 +298,7 @@ extension Terraform {
     return YAMLNode(.sequence(stack.cluster.securityGroups.map(YAMLNode.string)))
   }
 
-  private func add(_ volume: DataVolume, of launch: NodeGroup, to resources: inout Resources) {
+  private func add(_ volume: DataVolume, of nodeGroup: NodeGroup, to resources: inout Resources) {
     var arguments = Mapping()
     arguments["availability_zone"] = volume.zone.map(YAMLNode.string)
     arguments["type"] = .string(volume.volume.type.value.rawValue)
@@ -326,7 +326,7 @@ extension Terraform {
     // with a name conflict before it can create a duplicate volume.
     let named =
       stack.cluster.createsIAMRoles
-      ? "aws_iam_role.\(Self.roleKey(launch, stack.cluster))"
+      ? "aws_iam_role.\(Self.roleKey(nodeGroup, stack.cluster))"
       : stack.securityGroup == nil ? nil : "aws_security_group.nodes"
     arguments["depends_on"] = named.map { [.string($0)] }
     resources.add(Self.volumeType, Self.volumeKey(volume.brokerID), YAMLNode(.mapping(arguments)))

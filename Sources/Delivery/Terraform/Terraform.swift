@@ -142,14 +142,16 @@ package struct Terraform: Sendable {
   /// The SSM parameters that hold the newest AMI ids, keyed by Terraform resource name.
   var newestImages: Mapping {
     var parameters = Mapping()
-    for launch in stack.groups.map(\.launch) {
-      guard let path = launch.imageParameter else { continue }
-      parameters[Self.imageKey(of: launch)] = ["name": .string(path)]
+    for nodeGroup in stack.groups.map(\.nodeGroup) {
+      guard let path = nodeGroup.imageParameter else { continue }
+      parameters[Self.imageKey(of: nodeGroup)] = ["name": .string(path)]
     }
     return parameters
   }
 
-  package static func imageKey(of launch: NodeGroup) -> String { "image_\(launch.nodes[0].architecture.rawValue)" }
+  package static func imageKey(of nodeGroup: NodeGroup) -> String {
+    "image_\(nodeGroup.nodes[0].architecture.rawValue)"
+  }
 
   /// The type of the Terraform resource that stores the AMI id, so that later applies keep the same AMI.
   package static let imageType = "terraform_data"

@@ -22,8 +22,8 @@ extension PasteRecipe {
     func policy(in file: String) -> String {
       "\"$(sed \"s/:\(AccessPolicy.account):/:${ACCOUNT}:/\" \(path("iam"))/\(file))\""
     }
-    func file(of launch: NodeGroup) -> String {
-      String(AccessPolicy.path(of: launch, in: cluster).removingPrefix("iam/") ?? "")
+    func file(of nodeGroup: NodeGroup) -> String {
+      String(AccessPolicy.path(of: nodeGroup, in: cluster).removingPrefix("iam/") ?? "")
     }
     var commands =
       cluster.needsPermissions ? ["ACCOUNT=$(aws sts get-caller-identity --query Account --output text)"] : []
@@ -161,14 +161,14 @@ extension PasteRecipe {
   var instances: Step {
     let hasAddresses = cluster.nodes.contains { $0.address != nil }
     let groups = cluster.createsSecurityGroup ? ["$GROUP"] : cluster.securityGroups
-    let commands = cluster.nodeGroups.map { launch in
-      let subnet = subnet(of: launch.nodes[0])
+    let commands = cluster.nodeGroups.map { nodeGroup in
+      let subnet = subnet(of: nodeGroup.nodes[0])
       let network =
-        launch.nodes[0].address.map {
+        nodeGroup.nodes[0].address.map {
           "--network-interfaces \"DeviceIndex=0,PrivateIpAddress=\($0),SubnetId=\(subnet),Groups=[\(groups.joined(separator: ","))]\""
         } ?? "--subnet-id \(subnet)\(hasAddresses ? " --security-group-ids \(groups.joined(separator: " "))" : "")"
       return
-        "aws ec2 run-instances --launch-template LaunchTemplateName=\(launch.name) \(network) --query 'Instances[0].InstanceId'"
+        "aws ec2 run-instances --launch-template LaunchTemplateName=\(nodeGroup.name) \(network) --query 'Instances[0].InstanceId'"
     }
     let warning =
       " **In an Auto Scaling group, a replacement starts with an empty data volume.** "

@@ -13,8 +13,8 @@ extension PasteRecipe {
     guard cluster.needsUserManagedGroup, cluster.createsIAMRoles else { return "" }
     func literal(_ text: String) -> String { text.terraformEscaped.jsonQuoted }
     func file(_ path: String) -> String { "file(\(literal("\(directory)/\(path)")))" }
-    let launch = cluster.nodeGroups[0]
-    let role = literal(launch.instanceProfile ?? "")
+    let nodeGroup = cluster.nodeGroups[0]
+    let role = literal(nodeGroup.instanceProfile ?? "")
     let volume = cluster.data.volume
     let settings = [
       "type = \"\(volume.type.value.rawValue)\"", "size = \(volume.size.value)",
@@ -39,7 +39,7 @@ extension PasteRecipe {
       ```hcl
       variable "subnets" { type = list(string) }
       \(cluster.createsSecurityGroup ? "variable \"security_group\" { type = string }\n" : "")\
-      locals { kafka = jsondecode(\(file("\(launch.directoryName)/launch-template.json"))) }
+      locals { kafka = jsondecode(\(file("\(nodeGroup.directoryName)/launch-template.json"))) }
       data "aws_caller_identity" "current" {}
       resource "aws_iam_role" "kafka" {
         name = \(role)
@@ -48,7 +48,7 @@ extension PasteRecipe {
       resource "aws_iam_role_policy" "kafka" {
         name = "boot"
         role = aws_iam_role.kafka.name
-        policy = replace(\(file(AccessPolicy.path(of: launch, in: cluster))), \
+        policy = replace(\(file(AccessPolicy.path(of: nodeGroup, in: cluster))), \
       ":\(AccessPolicy.account):", ":${data.aws_caller_identity.current.account_id}:")
       }
       \(policies.isEmpty ? "" : attachments)resource "aws_iam_instance_profile" "kafka" {
@@ -87,9 +87,9 @@ extension PasteRecipe {
         }
       }
       resource "aws_autoscaling_group" "kafka" {
-        name = "\(launch.name)"
-        min_size = \(launch.nodes.count)
-        max_size = \(launch.nodes.count)
+        name = "\(nodeGroup.name)"
+        min_size = \(nodeGroup.nodes.count)
+        max_size = \(nodeGroup.nodes.count)
         vpc_zone_identifier = var.subnets
         suspended_processes = ["\(AutoScalingGroup.suspendedProcess)"]
         availability_zone_distribution { capacity_distribution_strategy = "balanced-only" }

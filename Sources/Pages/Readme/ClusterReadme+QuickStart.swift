@@ -127,7 +127,7 @@ extension ClusterReadme {
   }
 
   private static func pasteStep(_ recipe: PasteRecipe, _ encodings: [Encoding]) -> PasteRecipe.Step {
-    let launch: NodeGroup = recipe.cluster.nodeGroups[0]
+    let nodeGroup: NodeGroup = recipe.cluster.nodeGroups[0]
     return PasteRecipe.Step(
       title: "Paste",
       text:
@@ -136,9 +136,9 @@ extension ClusterReadme {
       commands: [
         """
         export AWS_PAGER=
-        aws ec2 create-launch-template --launch-template-name \(launch.name) --query LaunchTemplate.LaunchTemplateId \\
+        aws ec2 create-launch-template --launch-template-name \(nodeGroup.name) --query LaunchTemplate.LaunchTemplateId \\
           \(recipe.tagOption(for: "launch-template")) \\
-          --launch-template-data file://\(recipe.path("\(launch.directoryName)/launch-template.json"))
+          --launch-template-data file://\(recipe.path("\(nodeGroup.directoryName)/launch-template.json"))
         """
       ]
     )

@@ -41,25 +41,26 @@ extension RenderedNodeGroup {
   /// The user-data file that Terraform reads: the compressed file if there is one, otherwise the YAML.
   fileprivate var terraformFile: Terraform.UserDataFile {
     let name = form.isCompressed ? "user-data.\(form.fileExtension)" : "user-data.yaml"
-    return Terraform.UserDataFile(path: "\(launch.directoryName)/\(name)", isBase64: form == .gzipBase64)
+    return Terraform.UserDataFile(path: "\(nodeGroup.directoryName)/\(name)", isBase64: form == .gzipBase64)
   }
 }
 
 extension Rendering {
   /// Lists the output files: the render manifest, the files of each launch template, then the cluster-wide files.
   func makeFiles() -> [OutputFile] {
-    let files = launches.flatMap(files) + scripts + awsFiles + metricsFiles + operatorFiles
+    let files = nodeGroups.flatMap(files) + scripts + awsFiles + metricsFiles + operatorFiles
     let paths = files.map(\.path)
     return [.json(path: RenderManifest.path) { manifest(of: paths).document }] + files
   }
 
-  private func files(of launch: RenderedNodeGroup) -> [OutputFile] {
-    let directory = launch.launch.directoryName
-    return [OutputFile("\(directory)/user-data.yaml") { launch.document }]
-      + (launch.form == .plain
-        ? [] : [OutputFile("\(directory)/user-data.\(launch.form.fileExtension)") { launch.encoded(launch.form) }])
-      + launch.nodes.map { node in OutputFile("broker-\(node.node.id)/docker-compose.yml") { node.composeFile } }
-      + [.json(path: "\(directory)/launch-template.json") { launch.template.data(userData: launch.launchedBytes) }]
+  private func files(of rendered: RenderedNodeGroup) -> [OutputFile] {
+    let directory = rendered.nodeGroup.directoryName
+    return [OutputFile("\(directory)/user-data.yaml") { rendered.document }]
+      + (rendered.form == .plain
+        ? []
+        : [OutputFile("\(directory)/user-data.\(rendered.form.fileExtension)") { rendered.encoded(rendered.form) }])
+      + rendered.nodes.map { node in OutputFile("broker-\(node.node.id)/docker-compose.yml") { node.composeFile } }
+      + [.json(path: "\(directory)/launch-template.json") { rendered.template.data(userData: rendered.launchedBytes) }]
   }
 
   /// A readable copy of support.sh, and the bundle that nodes download at boot.
@@ -78,8 +79,8 @@ extension Rendering {
     files.append(.json(path: DeveloperPolicy.path) { DeveloperPolicy.document(of: cluster) })
     // Skip the nodes' IAM policy files if only Terraform or CloudFormation creates the roles. Their own files contain the policies.
     if cluster.needsPermissions, !cluster.createsIAMRoles || cluster.usesAWSCLI {
-      files += launches.map(\.launch).map { launch in
-        .json(path: AccessPolicy.path(of: launch, in: cluster)) { AccessPolicy.document(of: launch, in: cluster) }
+      files += nodeGroups.map(\.nodeGroup).map { nodeGroup in
+        .json(path: AccessPolicy.path(of: nodeGroup, in: cluster)) { AccessPolicy.document(of: nodeGroup, in: cluster) }
       }
       if cluster.createsIAMRoles {
         files.append(.json(path: "iam/trust.json") { AccessPolicy.trustPolicy(of: cluster) })
@@ -87,9 +88,9 @@ extension Rendering {
     }
     if cluster.delivers(.terraform) {
       // Copy the user-data into the Terraform directory, because a Terraform run may only have access to that directory.
-      files += launches.map { launch in
-        OutputFile("\(Terraform.directory)/\(launch.terraformFile.path)") {
-          launch.form.isCompressed ? launch.encoded(launch.form) : launch.document
+      files += nodeGroups.map { nodeGroup in
+        OutputFile("\(Terraform.directory)/\(nodeGroup.terraformFile.path)") {
+          nodeGroup.form.isCompressed ? nodeGroup.encoded(nodeGroup.form) : nodeGroup.document
         }
       }
       files += terraform.files.map(OutputFile.json)
@@ -144,7 +145,7 @@ extension Rendering {
   fileprivate var stack: Stack { templateFile.stack }
 
   fileprivate var terraform: Terraform {
-    Terraform(of: stack, userData: launches.map(\.terraformFile))
+    Terraform(of: stack, userData: nodeGroups.map(\.terraformFile))
   }
 
   /// Reports conflicts between the generated Terraform module and a user's own file in the same directory.
@@ -170,13 +171,13 @@ extension Rendering {
 
   /// The HTML page from which users copy user-data into the EC2 console.
   fileprivate func page(_ picture: TopologyDiagram, readme: String) -> [UInt8] {
-    let pasted = launches.map { launch in
-      let hasText = launch.form != .gzip && launches.count <= Self.maxEmbeddedBytes
+    let pasted = nodeGroups.map { rendered in
+      let hasText = rendered.form != .gzip && nodeGroups.count <= Self.maxEmbeddedBytes
       return HTMLPage.UserDataFile(
-        path: "\(launch.launch.directoryName)/user-data.\(launch.form.fileExtension)",
-        text: hasText ? String(decoding: launch.encoded(launch.form), as: UTF8.self) : nil,
-        size: launch.launchedBytes.count,
-        isBase64: launch.form == .base64 || launch.form == .gzipBase64
+        path: "\(rendered.nodeGroup.directoryName)/user-data.\(rendered.form.fileExtension)",
+        text: hasText ? String(decoding: rendered.encoded(rendered.form), as: UTF8.self) : nil,
+        size: rendered.launchedBytes.count,
+        isBase64: rendered.form == .base64 || rendered.form == .gzipBase64
       )
     }
     return HTMLPage(of: cluster, picture: picture, pasted: pasted, limit: UserData.limit, readme: readme).bytes
@@ -188,12 +189,12 @@ extension Rendering {
 
   fileprivate var readme: String {
     var otherPorts: [OtherPort] = []
-    for node in launches.flatMap(\.nodes) { otherPorts += node.otherPorts.filter { !otherPorts.contains($0) } }
+    for node in nodeGroups.flatMap(\.nodes) { otherPorts += node.otherPorts.filter { !otherPorts.contains($0) } }
     return ClusterReadme.text(
       of: cluster,
       // Use only the last two components of the path, so that the README is the same wherever the program runs.
       in: directory.bytewise.split(separator: "/").suffix(2).joined(separator: "/"),
-      encodings: launches.flatMap { launch in launch.nodes.map { _ in launch.form } },
+      encodings: nodeGroups.flatMap { nodeGroup in nodeGroup.nodes.map { _ in nodeGroup.form } },
       otherPorts: otherPorts,
       upstream: upstream.map(Self.fileName),
       policy: operatorPolicy

@@ -16,7 +16,7 @@ extension Rendering {
   /// `paths` lists all generated files.
   func manifest(of paths: [String]) -> RenderManifest {
     func list(_ texts: [String]) -> YAMLNode { YAMLNode(.sequence(Set(texts).sorted().map(YAMLNode.string))) }
-    let names = launches.map(\.launch.name)
+    let names = nodeGroups.map(\.nodeGroup.name)
     let ranges = cluster.createsSecurityGroup ? SecurityGroupRule.all(of: cluster) : []
     var facts: Mapping = [
       "program": .string(program), "cluster": .string(cluster.name), "release": .string(cluster.release.version),
@@ -34,7 +34,7 @@ extension Rendering {
     for (key, value) in lineage.entries { facts[key] = value }
     facts["region"] = cluster.region.map(YAMLNode.string)
     if cluster.hasGroups { facts["groups"] = list(names) }
-    if cluster.createsIAMRoles { facts["roles"] = list(launches.compactMap(\.launch.instanceProfile)) }
+    if cluster.createsIAMRoles { facts["roles"] = list(nodeGroups.compactMap(\.nodeGroup.instanceProfile)) }
     if !cluster.policies.isEmpty { facts["policies"] = list(AccessPolicy.managedPolicies(of: cluster)) }
     facts["permissions_boundary"] = cluster.permissionsBoundary.map(YAMLNode.string)
     if cluster.createsSecurityGroup { facts["security_group"] = .string(cluster.stackName) }
@@ -61,7 +61,7 @@ extension Rendering {
     ]
     facts["zone"] = node.zone.map { .string($0.value) }
     facts["address"] = node.address.map(YAMLNode.string)
-    facts["instance_profile"] = template.launch.instanceProfile.map(YAMLNode.string)
+    facts["instance_profile"] = template.nodeGroup.instanceProfile.map(YAMLNode.string)
     facts["volume"] = LaunchTemplate.volume(cluster.data.volume, deleteOnTermination: nil)
     // If only `instance.policies` creates the role, no other setting shows that a running instance lacks it.
     facts.add(

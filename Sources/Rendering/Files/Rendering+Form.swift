@@ -52,10 +52,11 @@ extension Rendering {
     exists: (String) -> Bool,
     into diagnostics: inout DiagnosticCollector
   ) {
-    let old = launches.map(\.launch.directoryName).filter { exists("\($0)/user-data.yaml") }.map { groupDirectory in
+    let old = nodeGroups.map(\.nodeGroup.directoryName).filter { exists("\($0)/user-data.yaml") }.map {
+      groupDirectory in
       Encoding.allCases.last { exists("\(groupDirectory)/user-data.\($0.fileExtension)") } ?? .plain
     }
-    let (encoding, hadBundle, hasBundle) = (launches[0].form, exists(NodeBundle.path), cluster.bundle != nil)
+    let (encoding, hadBundle, hasBundle) = (nodeGroups[0].form, exists(NodeBundle.path), cluster.bundle != nil)
     guard let before = old.first(where: { $0 != encoding }) ?? (hadBundle == hasBundle ? nil : old.first) else {
       return
     }
@@ -65,7 +66,7 @@ extension Rendering {
     let message =
       "the user-data of `\(cluster.name)` changes from \(name(before, hadBundle)) to \(name(encoding, hasBundle))"
     let file =
-      "\(directory)/\(launches.count == 1 ? launches[0].launch.directoryName : "broker-ID")/user-data.\(encoding.fileExtension)"
+      "\(directory)/\(nodeGroups.count == 1 ? nodeGroups[0].nodeGroup.directoryName : "broker-ID")/user-data.\(encoding.fileExtension)"
     let checkbox = encoding == .base64 || encoding == .gzipBase64 ? "select" : "clear"
     let paste = "if you paste it, use \(file) and \(checkbox) \"User data has already been base64 encoded\""
     let upload =
@@ -87,7 +88,7 @@ extension Rendering {
   private var roleAdvice: String? {
     cluster.instanceProfile.map {
       "before an instance is replaced, allow the role of `\($0.value)` to read the bundle: copy the `ssm:GetParameter` statements from "
-        + AccessPolicy.path(of: launches[0].launch, in: cluster)
+        + AccessPolicy.path(of: nodeGroups[0].nodeGroup, in: cluster)
     }
   }
 }

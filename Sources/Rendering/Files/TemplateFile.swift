@@ -6,7 +6,7 @@ import Delivery
 /// The CloudFormation template of a cluster, with its user-data.
 struct TemplateFile {
   /// With more launch templates, the template needs S3 whatever the encoding.
-  static let maxInlineLaunches: Int = 16
+  static let maxInlineNodeGroups: Int = 16
 
   let userData: UserDataPacker
   let carryover: Carryover
@@ -15,7 +15,7 @@ struct TemplateFile {
   var stack: Stack {
     Stack(
       of: userData.cluster,
-      templates: userData.launches.map(\.template),
+      templates: userData.nodeGroups.map(\.template),
       bundle: userData.builder.bundle,
       carryover: carryover
     )
@@ -27,16 +27,16 @@ struct TemplateFile {
   /// compressed, and a readable copy or a summary is added to the template's metadata if there is space.
   var bytes: [UInt8] {
     if let measured: [UInt8] = userData.template { return measured }
-    let launches: [RenderedNodeGroup] = userData.launches
+    let nodeGroups: [RenderedNodeGroup] = userData.nodeGroups
     let limit: Int = CloudFormation.Template.inlineLimit
-    if launches.count > Self.maxInlineLaunches { return template(asGzip: true).bytes() }
-    if !launches.contains(where: \.form.isCompressed) {
+    if nodeGroups.count > Self.maxInlineNodeGroups { return template(asGzip: true).bytes() }
+    if !nodeGroups.contains(where: \.form.isCompressed) {
       let text: [UInt8] = template(asGzip: false).bytes()
       if text.count <= limit { return text }
     }
-    let nodes: [RenderedNode] = launches.flatMap(\.nodes)
+    let nodes: [RenderedNode] = nodeGroups.flatMap(\.nodes)
     let readings: [CloudFormation.ReadableUserData] = [
-      .document(userData.builder.documentForGzip(of: launches[0].userData)),
+      .document(userData.builder.documentForGzip(of: nodeGroups[0].userData)),
       .summary(steps: UserData.steps(of: nodes, in: userData.cluster), composeFile: nodes[0].composeFile),
     ]
     let template: CloudFormation.Template = template(asGzip: true)
@@ -47,7 +47,7 @@ struct TemplateFile {
   func template(asGzip: Bool) -> CloudFormation.Template {
     CloudFormation.Template(
       of: stack,
-      userData: userData.launches.map { asGzip ? userData.builder.documentForGzip(of: $0.userData) : $0.document },
+      userData: userData.nodeGroups.map { asGzip ? userData.builder.documentForGzip(of: $0.userData) : $0.document },
       asGzip: asGzip
     )
   }

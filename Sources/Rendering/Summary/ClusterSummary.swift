@@ -25,9 +25,9 @@ package struct ClusterSummary {
   package init(of rendering: Rendering, rate: Int? = nil) {
     self.rate = rate
     cluster = rendering.cluster
-    entries = zip(rendering.launches, rendering.compressedSizes).flatMap { launch, compressed in
-      launch.nodes.map { node in
-        Entry(node: node.node, size: launch.document.count, compressed: compressed, otherPorts: node.otherPorts)
+    entries = zip(rendering.nodeGroups, rendering.compressedSizes).flatMap { nodeGroup, compressed in
+      nodeGroup.nodes.map { node in
+        Entry(node: node.node, size: nodeGroup.document.count, compressed: compressed, otherPorts: node.otherPorts)
       }
     }
   }

@@ -99,10 +99,10 @@ enum RenderCommand {
 
   private static func nextStep(for rendering: Rendering, in directory: String) -> String {
     let cluster: Cluster = rendering.cluster
-    let first: RenderedNodeGroup = rendering.launches[0]
+    let first: RenderedNodeGroup = rendering.nodeGroups[0]
     let file: String =
-      "\(directory)/\(first.launch.directoryName)/user-data.\(first.form.fileExtension)"
-      + (rendering.launches.count > 1 ? " (one for each broker)" : "")
+      "\(directory)/\(first.nodeGroup.directoryName)/user-data.\(first.form.fileExtension)"
+      + (rendering.nodeGroups.count > 1 ? " (one for each broker)" : "")
     // The plan has the steps for a running cluster.
     if !rendering.rollout.changes.isEmpty { return "the user-data is \(file)" }
     let steps: String = "\(directory)/README.md has the steps"
@@ -115,11 +115,11 @@ enum RenderCommand {
 
   private static func renderOne(_ invocation: Invocation) throws(FileError) -> ExitStatus {
     var run = CommandContext(invocation)
-    guard let (cluster, launch, _) = run.renderedNode(for: .paste) else { return run.finish() }
+    guard let (cluster, nodeGroup, _) = run.renderedNode(for: .paste) else { return run.finish() }
     run.diagnostics.addDeliveryNotes(for: cluster)
     let requested: Encoding? = invocation.value(of: .encoding)
-    let encoding = requested ?? launch.form
-    let excess = "the user-data is \(launch.document.count) bytes, and EC2's limit is \(UserData.limit)"
+    let encoding = requested ?? nodeGroup.form
+    let excess = "the user-data is \(nodeGroup.document.count) bytes, and EC2's limit is \(UserData.limit)"
     if requested == nil && encoding.isCompressed {
       run.diagnostics.note(
         .userDataCompressed,
@@ -128,10 +128,10 @@ enum RenderCommand {
         help:
           "in the EC2 console, select \"User data has already been base64 encoded\". For readable output, use `--encoding plain`"
       )
-    } else if !encoding.isCompressed && launch.document.count > UserData.limit {
+    } else if !encoding.isCompressed && nodeGroup.document.count > UserData.limit {
       run.diagnostics.warning(.userDataOverLimit, excess, at: nil, help: "use `--encoding gzip+base64`")
     }
-    try writeOutput(launch.encoded(encoding))
+    try writeOutput(nodeGroup.encoded(encoding))
     return run.finish()
   }
 }

@@ -11,10 +11,10 @@ extension Diagnostic.ID { static let instanceProfileChanged: Self = .init("insta
 /// ReplaceIamInstanceProfileAssociation).
 struct InstanceProfileRule: ChangeRule {
   func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
-    let launch = change.cluster.nodeGroups.first { launch in
-      launch.nodes.contains { $0.id == change.before.nodes.first?.id }
+    let nodeGroup = change.cluster.nodeGroups.first { nodeGroup in
+      nodeGroup.nodes.contains { $0.id == change.before.nodes.first?.id }
     }
-    guard change.before.claimsVolumes != nil, let new = launch?.instanceProfile, new != change.before.instanceProfile
+    guard change.before.claimsVolumes != nil, let new = nodeGroup?.instanceProfile, new != change.before.instanceProfile
     else { return .none }
     let usesAWSCLI = change.cluster.createsIAMRoles && !change.cluster.tracksResources
     var rollout = RolloutSteps()
