@@ -33,10 +33,13 @@ enum SystemFiles {
 
   /// The script with which cloud-init runs the profile's `scripts`, before `runcmd` starts Kafka.
   ///
-  /// The time limit keeps a script that hangs from holding back the broker.
+  /// /etc/environment is where a proxy is set. The time limit keeps a script that hangs from holding back the broker.
   static func scriptRunner(of cluster: Cluster) -> [YAMLNode] {
     let text: String = """
-      #!/bin/sh
+      #!/bin/bash
+      set -a
+      [ ! -e /etc/environment ] || . /etc/environment
+      set +a
       for script in \(Cluster.scriptDirectory)/*; do
         timeout -k 10 15m "$script" || echo "kafka-node: $script failed with status $?"
       done

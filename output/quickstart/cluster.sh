@@ -4729,8 +4729,8 @@ check_same_quorum() {
       "(docs/change.md)."
 }
 
-# Prints the quorum settings without ports. Enabling security changes the controller port, which is not a change of voters.
-quorum() { grep -E 'ZOOKEEPER_SERVERS|QUORUM_VOTERS' | sed 's/:[0-9]*//g'; }
+# Prints the quorum settings without ports, which `security` changes. A sole voter may change its host name, because no other voter uses it.
+quorum() { grep -E 'ZOOKEEPER_SERVERS|QUORUM_VOTERS' | sed 's/:[0-9]*//g; /,/!s/@.*//'; }
 
 # update_files BROKER FUNCTION ARGUMENT...: see install_files. Only a restart gets the compose file.
 update_files() {

@@ -15,7 +15,7 @@ extension Cluster {
       "every entry under `services` has settings, so the cluster also runs \(formattedList(implied.value.map { "`\($0)`" }))",
       at: implied.location,
       help:
-        "to run only Kafka, write `services: [\(core.joined(separator: ", "))]`. An entry without settings makes the list complete"
+        "to run only Kafka, with default settings, write `services: [\(core.joined(separator: ", "))]`. The default services run unless you list a service without settings"
     )
   }
 }

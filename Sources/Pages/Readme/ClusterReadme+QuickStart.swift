@@ -33,6 +33,8 @@ extension ClusterReadme {
 
       \(login(cluster))
 
+      \(withPaths(userInterface(of: cluster), in: recipe.directory))
+
       ## Change it
 
       Delete the line `draft: true` from the profile, so that `render` rejects changes that would destroy the broker. Then edit the profile, \
@@ -41,7 +43,7 @@ extension ClusterReadme {
           kafka-cloud-init render \(cluster.name)
           \(withPaths("./cluster.sh", in: recipe.directory)) roll
 
-      A setting under `broker` needs a restart. A new service or instance type may need a new instance, which keeps the data, but **the \
+      A setting under `broker` needs a restart. A new service, such as the web UI `kafka-ui`, or a new instance type may need a new instance, which keeps the data, but **the \
       bootstrap address changes**; `roll` prints the new one. For three brokers, see "From one broker to three" in docs/change.md.
 
       ## In an Auto Scaling group

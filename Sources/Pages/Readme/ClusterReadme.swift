@@ -104,12 +104,13 @@ package enum ClusterReadme {
   static let plugin =
     "https://docs.aws.amazon.com/systems-manager/latest/userguide/session-manager-working-with-install-plugin.html"
 
-  private static func userInterface(of cluster: Cluster) -> String {
+  static func userInterface(of cluster: Cluster) -> String {
     let services = cluster.services.map(\.facts.service).filter(\.isUserInterface)
     guard let first = services.first else { return "" }
     let others = services.dropFirst().map { "`./cluster.sh ui \($0.name)` for \($0.title)" }
+    let setup: String = cluster.isStandalone ? "" : "install the AWS CLI's [Session Manager plugin](\(plugin)) and "
     return """
-      To open \(first.title) in your browser, install the AWS CLI's [Session Manager plugin](\(plugin)) and run:
+      To open \(first.title) in your browser, \(setup)run:
 
           ./cluster.sh ui
 

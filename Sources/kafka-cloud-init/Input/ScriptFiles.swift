@@ -58,9 +58,11 @@ enum ScriptFiles {
     }
     let target: String =
       "\(Profile.CloudConfig.scriptDirectory)/\(number < 10 ? "0" : "")\(number)-\(String(decoding: name, as: UTF8.self))"
+    // Without this line, /bin/sh would run the script, and that is not Bash on Debian and Ubuntu.
+    let content: String = text.bytewise.hasPrefix("#!") ? text : "#!/bin/bash\n\(text)"
     let file: Mapping = [
       "path": YAMLNode.string(target).withLocation(script.location), "permissions": .string("0700"),
-      "content": YAMLNode.literal(text).withLocation(script.location),
+      "content": YAMLNode.literal(content).withLocation(script.location),
     ]
     return YAMLNode(.mapping(file), location: script.location)
   }

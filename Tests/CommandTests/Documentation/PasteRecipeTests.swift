@@ -237,6 +237,39 @@ import Testing
     #expect(outcome.output == "\"TEMPLATE\"\nADDRESS:9092\n8081\t9092\n1\n", "\(outcome.errors)")
   }
 
+  @Test func `the pasted quickstart takes a setting, a domain and a web UI as its README says`() throws {
+    let blocks = try MarkdownPage("output/quickstart/README.md").blocks
+    let change = try #require(blocks.first { $0.section == "Change it" }).text
+    let scratch = try Scratch()
+    try scratch.write("MOUNT=$LAB/node BOOTSTRAP=localhost:29092\n", to: "lab/node/node.env")
+    try scratch.write("1\n", to: "lab/brokers")
+    try scratch.write("", to: "lab/no-claim")
+    try scratch.write(MarkdownPage.read("profiles/quickstart.yaml"), to: "profiles/quickstart.yaml")
+    let outcome = try #require(LocalAWS.shared).shell(
+      """
+      export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount()) AWS_REGION=us-east-1 AWS_DEFAULT_REGION=us-east-1
+      export LAB=$PWD/lab CLUSTER=quickstart PATIENCE=0 CALM=0 PATH=\(LocalAWS.commands):$PATH
+      kafka-cloud-init() { "$PROGRAM" "$@"; }
+      curl() { echo 198.51.100.7; }
+      export -f curl
+      kafka-cloud-init render quickstart > log
+      { \(blocks.prefix(3).map(\.text).joined()) } > log
+      for edit in '/^draft:/d; s/partitions: 3/partitions: 6/' 's/host: kafka-{id}/&.quickstart.internal/' 's/schema-registry:/kafka-ui:/'; do
+        sed -i "$edit" profiles/quickstart.yaml
+        { \(change) } >> said 2>&1 || { cat said >&2; exit 1; }
+      done
+      grep -oE '^(Broker 1: restarting|The bootstrap address is now|All brokers are up to date)' said
+      grep -o 'cluster.sh ui' output/quickstart/README.md
+      """,
+      in: scratch
+    )
+    let restart = "Broker 1: restarting\nAll brokers are up to date\n"
+    #expect(
+      outcome.output == "\(restart)\(restart)The bootstrap address is now\nAll brokers are up to date\ncluster.sh ui\n",
+      "\(outcome.errors)"
+    )
+  }
+
   @Test(.enabled(if: hasTerraform, missingTerraform), arguments: ["text", "gzip"])
   func `the user's own Terraform and CloudFormation deliver the user-data in any form`(form: String) throws {
     let blocks = try MarkdownPage("docs/paste.md").blocks.filter { $0.section.hasPrefix("In your own") }.map(\.text)

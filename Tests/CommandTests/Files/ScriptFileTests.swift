@@ -10,7 +10,8 @@ import Testing
     let scratch = try Scratch()
     try scratch.write(Self.base + "scripts: [z.sh, my tools/a.sh]\n", to: "base/base.yaml")
     try scratch.write("#!/bin/sh\r\necho 'z: ${A}'\r\nexit 3\r\n", to: "base/z.sh")
-    try scratch.write("echo a", to: "base/my tools/a.sh")
+    try scratch.write("https_proxy=a\n", to: "etc/environment")
+    try scratch.write("[[ $BASH ]] && printenv https_proxy", to: "base/my tools/a.sh")
     try scratch.write("extends: base/base.yaml\n", to: "shop.yaml")
     let outcome = try scratch.shell(
       """
@@ -20,7 +21,7 @@ import Testing
           if "scripts/" in file["path"]:
               path = "." + file["path"]
               os.makedirs(os.path.dirname(path), exist_ok=True)
-              open(path, "w").write(file["content"].replace(" /usr/", " ./usr/"))
+              open(path, "w").write(file["content"].replace(" /usr/", " ./usr/").replace(" /etc/", " ./etc/"))
               os.chmod(path, int(file["permissions"], 8))'
       var/lib/cloud/scripts/per-instance/*
       """
@@ -52,6 +53,9 @@ import Testing
     ("DD_API_KEY=0123456789abcdef bash install.sh", "secrets-in-user-data"),
     ("login --password hunter22", "secrets-in-user-data"),
     ("curl https://me:hunter22@example.com/a", "secrets-in-user-data"),
+    ("curl -H 'X-Api-Key: 0123456789abcdef' example.com", "secrets-in-user-data"),
+    ("curl -H \"Authorization: Bearer 0123456789abcdef\" example.com", "secrets-in-user-data"),
+    ("curl -H \"X-aws-ec2-metadata-token: $TOKEN\" example.com", ""),
     ("TOKEN=$(cat /run/token); KEY_FILE=/etc/key", ""),
   ])
   func `a script that endangers the node gets a warning, which repeats no secret`(script: String, id: String) throws {

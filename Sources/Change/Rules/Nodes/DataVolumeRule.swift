@@ -59,7 +59,7 @@ struct DataVolumeRule: ChangeRule {
     if !kept.contains(where: { $0.performance != nil }) { return rollout }
     diagnostics.warning(
       .volumeKept,
-      "replacing the instances does not apply the new volume settings to the existing data volumes",
+      "the existing data volumes keep their old settings until they are modified, even on new instances",
       at: volume.size.location ?? volume.type.location ?? change.cluster.location,
       help: "run `\(change.before.script) launch` to modify the volumes"
     )

@@ -19,6 +19,7 @@ struct CloudConfigSecretRule: Rule {
         help: "download the secret in `runcmd`, with a permission from `instance.policies`"
       )
     }
+    // A diagnostic quotes its line, so these point to the cluster and not to the secret.
     let environment: [YAMLNode] = context.cluster.ownFiles.filter { $0.path == "/etc/environment" }.map(\.content)
     for name in Set((context.cluster.bootCommands + environment).flatMap { Self.secrets(in: $0.commandLine) }).sorted()
     {
@@ -43,10 +44,13 @@ struct CloudConfigSecretRule: Rule {
       {
         return "the password of a URL"
       }
-      let name: Substring = word.prefix(before: "=")
-      let value: Substring = word.removingPrefix("\(name)=") ?? (name.bytewise.hasPrefix("--") ? next[...] : "")
+      // The forms are NAME=VALUE, --NAME VALUE, and the HTTP headers `NAME: VALUE` and `Authorization: Bearer VALUE`.
+      let name: Substring = word.prefix(before: "=").prefix(before: ":")
+      let takesNext: Bool = word.bytewise.hasPrefix("--") || word == "\(name):" || word == "Bearer"
+      let value: Substring = word.removingPrefix("\(name)=") ?? (takesNext ? next[...] : "")
       let suffixes: [String] = [
         "password", "passwd", "secret", "token", "api_key", "apikey", "access_key", "license_key", "secret_key",
+        "bearer",
       ]
       let plainName: String = name.lowercased().bytewise.replacing("-", with: "_")
       let isLiteral: Bool = value.utf8.count >= 6 && !["$", "`", "/", "-"].contains { value.bytewise.hasPrefix($0) }
