@@ -216,6 +216,16 @@ package struct ShellCommand {
     !handlesOnlyFiles && runs("mount", "umount", "mkswap") || has("/etc/fstab", ">>/etc/fstab") || file == "/etc/fstab"
   }
 
+  /// Whether the command may create or change a path that begins with `prefix`, which is in lowercase.
+  package func writes(to prefix: String) -> Bool {
+    let createsFiles: Bool = runs("mkdir", "touch", "tee", "cp", "mv", "ln", "install", "curl", "wget", "tar", "unzip")
+    return file?.bytewise.hasPrefix(prefix) == true
+      || zip([""] + words, words).contains { previous, word in
+        word.bytewise.contains(">\(prefix)")
+          || word.bytewise.hasPrefix(prefix) && (createsFiles || previous.bytewise.hasSuffix(">"))
+      }
+  }
+
   package var reboots: Bool {
     let verbs: [String] = ["reboot", "shutdown", "poweroff", "halt"]
     return file == nil && !has("-c")

@@ -36,7 +36,7 @@ extension Profile {
   package struct CloudConfig: Sendable {
     /// How to run a command earlier than `runcmd` (cloud-init's module "Scripts Per Boot").
     package static let earlyScriptHelp =
-      "add a script with `permissions: '0755'` to `write_files`, in /var/lib/cloud/scripts/per-instance or per-boot"
+      "list a script under `scripts`, or add an executable one to `write_files` in /var/lib/cloud/scripts/per-boot"
 
     /// The directory on the node that gets the profile's `scripts`.
     package static let scriptDirectory: String = "/usr/local/lib/kafka-node/scripts"

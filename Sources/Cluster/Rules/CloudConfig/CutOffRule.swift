@@ -12,7 +12,8 @@ struct CutOffRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let cluster = context.cluster
     func warn(_ effect: String, at location: SourceRange?, help: String) {
-      diagnostics.warning(.brokerCutOff, "`cloud_config` \(effect)", at: location, help: help)
+      let subject: String = cluster.hasScripts ? "a script or `cloud_config`" : "`cloud_config`"
+      diagnostics.warning(.brokerCutOff, "\(subject) \(effect)", at: location, help: help)
     }
     for node in cluster.ownFiles.map(\.content) + (cluster.cloudConfig["runcmd"]?.sequence ?? []) {
       for command in ShellCommand.all(in: node.commandLine) {

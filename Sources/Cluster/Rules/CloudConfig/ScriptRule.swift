@@ -34,7 +34,16 @@ struct ScriptRule: Rule {
           help: "remove that line, and prepare what needs a reboot in your own AMI (`instance.image`)"
         )
       }
+      if commands.contains(where: { $0.writes(to: "/etc/docker/daemon.json") }) {
+        diagnostics.warning(
+          .dockerSettings,
+          "this script or command writes /etc/docker/daemon.json, which the node writes too",
+          at: script.location,
+          help: "put that file under `cloud_config.write_files`, and `check` reports what it lacks"
+        )
+      }
     }
+    checkMountPoint(in: cluster, into: &diagnostics)
     checkPermissions(in: cluster, into: &diagnostics)
   }
 
@@ -60,6 +69,21 @@ struct ScriptRule: Rule {
       }
     }
     return false
+  }
+
+  /// The node doesn't mount the data volume over files, and scripts run before it tries.
+  private func checkMountPoint(in cluster: Cluster, into diagnostics: inout DiagnosticCollector) {
+    let mount: String = cluster.data.mount.value
+    for (path, script) in cluster.ownFiles where Cluster.isBootScript(path) {
+      guard ShellCommand.all(in: script.commandLine).contains(where: { $0.writes(to: "\(mount.lowercased())/") })
+      else { continue }
+      diagnostics.warning(
+        .brokerCutOff,
+        "this script writes below \(mount) before the data volume is mounted there, which keeps the broker from starting",
+        at: script.location,
+        help: "use another directory, or move that line to `cloud_config.runcmd`, which runs later"
+      )
+    }
   }
 
   /// cloud-init skips a script that is not executable (`runparts` in its subp.py).
