@@ -71,7 +71,9 @@ struct MountTests {
 
   @Test(arguments: ["mount", "status"]) func `a failed file system is reported as such`(command: String) throws {
     try machine.attach(Machine.makeOurs)
-    let run = try machine.run("kafka-node mount; xfs_io -x -c shutdown /data; kafka-node \(command)")
+    // xfs_io needs the device mapper, which unpack-tools leaves out. So call XFS_IOC_GOINGDOWN with NOLOGFLUSH (xfs_fs.h).
+    let shutDown = "import fcntl, os, struct; fcntl.ioctl(os.open('/data', 0), 0x8004587D, struct.pack('I', 2))"
+    let run = try machine.run("kafka-node mount; python3 -c \"\(shutDown)\"; kafka-node \(command)")
     #expect(run.status == 1 && run.output.contains("the file system at /data has failed."), "\(run.output)")
     #expect(!run.output.contains("not mounted yet"))
   }
