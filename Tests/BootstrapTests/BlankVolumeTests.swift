@@ -50,7 +50,7 @@ struct BlankVolumeTests {
     #expect(
       try run("start", on: machine(["2 1,2,3 2,3", row])) == """
         kafka-node: this broker has no data, and would erase the replicas on broker 2. Start the other brokers, or attach its old \
-        volume. If it is lost, continue from the other replicas: sudo kafka-node elect-leaders
+        volume instead. If it is lost, continue from the other replicas: sudo kafka-node elect-leaders
 
         """
     )
@@ -133,6 +133,15 @@ struct BlankVolumeTests {
     #expect(
       try machine.run("cat /told 2> /dev/null").output
         == (says == "started" ? "--add\(setting)=true\n--delete\(setting)\n" : "")
+    )
+  }
+
+  @Test func `elect-leaders says what to do before it enables unclean elections`() throws {
+    let machine = try machine(["none 1,2 1"])
+    try machine.replace("kafka-configs", by: "[[ $* = *--add-config* ]]")
+    #expect(
+      try run("elect-leaders", on: machine)
+        == "kafka-node: setting unclean.leader.election.enable. If this fails, run this again.\n"
     )
   }
 }

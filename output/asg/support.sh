@@ -400,15 +400,17 @@ stop_at_shutdown() {
 # Runs when kafka-node.service stops.
 stop_containers() {
   rm -f $FULL_MARKER
-  is_docker_active || stop_broker_process
+  is_docker_active || stop_broker_process "Docker is not running."
   compose stop
 }
 
-# Containers outlive Docker's daemon (`live-restore`). The broker is the Java process that has its data directory mounted.
+# stop_broker_process REASON: containers outlive Docker's daemon (`live-restore`). The broker is the Java process that has its data
+# directory mounted.
 stop_broker_process() {
   local pid
   for pid in $(pgrep java); do
     if [ "/proc/$pid/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]; then
+      log "stopping broker: $1"
       kill "$pid"
       timeout 120 tail --pid="$pid" -f /dev/null
     fi
@@ -740,13 +742,13 @@ NO_LEADER='Leader: (-1|none)'
 check_partitions() {
   local partitions others has_this="[0-9,]*\b$BROKER_ID\b"
   partitions=$(list_partitions)
-  others=$(sed -En "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" <<< "$partitions" | list_replicas_except "${LOST-}")
+  others=$(sed -En "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" <<< "$partitions" | list_other_replicas "${LOST-}")
   # The runner and `elect-leaders` can check at the same time. If one has started the broker, it is rightly in the ISR.
   [ -z "$others" ] || has_data || fail_as_blank "would erase the replicas on broker $others"
 }
 
-# list_replicas_except BROKERS: reads partitions, and prints the brokers that have their replicas, except BROKERS and this one.
-list_replicas_except() {
+# list_other_replicas BROKERS: reads partitions, and prints the brokers that have their replicas, except BROKERS and this one.
+list_other_replicas() {
   local id
   for id in $(grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
     has_word "$BROKER_ID $1" "$id" || echo "$id"
@@ -754,7 +756,7 @@ list_replicas_except() {
 }
 
 fail_as_blank() {
-  fail "this broker has no data, and $1. Start the other brokers, or attach its old volume." \
+  fail "this broker has no data, and $1. Start the other brokers, or attach its old volume instead." \
     "If it is lost, continue from the other replicas: sudo kafka-node elect-leaders"
 }
 
@@ -764,7 +766,7 @@ step_elect-leaders() {
   brokers=$(ask_peers list_brokers) || true
   if [ "$brokers" ]; then
     partitions=$(list_partitions)
-    down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_replicas_except "$LOST $brokers")
+    down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_other_replicas "$LOST $brokers")
     [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
     ask_peers elect_unclean
   fi
@@ -884,6 +886,7 @@ has_free_space() {
 stop_for_space() {
   local name
   touch $FULL_MARKER
+  is_docker_active || stop_broker_process "$FULL_MESSAGE"
   for name in "${@:2}"; do
     if is_running "$name"; then
       log "stopping $name: $FULL_MESSAGE"

@@ -400,15 +400,17 @@ stop_at_shutdown() {
 # Runs when kafka-node.service stops.
 stop_containers() {
   rm -f $FULL_MARKER
-  is_docker_active || stop_broker_process
+  is_docker_active || stop_broker_process "Docker is not running."
   compose stop
 }
 
-# Containers outlive Docker's daemon (`live-restore`). The broker is the Java process that has its data directory mounted.
+# stop_broker_process REASON: containers outlive Docker's daemon (`live-restore`). The broker is the Java process that has its data
+# directory mounted.
 stop_broker_process() {
   local pid
   for pid in $(pgrep java); do
     if [ "/proc/$pid/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]; then
+      log "stopping broker: $1"
       kill "$pid"
       timeout 120 tail --pid="$pid" -f /dev/null
     fi
@@ -583,6 +585,7 @@ has_free_space() {
 stop_for_space() {
   local name
   touch $FULL_MARKER
+  is_docker_active || stop_broker_process "$FULL_MESSAGE"
   for name in "${@:2}"; do
     if is_running "$name"; then
       log "stopping $name: $FULL_MESSAGE"

@@ -63,13 +63,13 @@ NO_LEADER='Leader: (-1|none)'
 check_partitions() {
   local partitions others has_this="[0-9,]*\b$BROKER_ID\b"
   partitions=$(list_partitions)
-  others=$(sed -En "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" <<< "$partitions" | list_replicas_except "${LOST-}")
+  others=$(sed -En "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" <<< "$partitions" | list_other_replicas "${LOST-}")
   # The runner and `elect-leaders` can check at the same time. If one has started the broker, it is rightly in the ISR.
   [ -z "$others" ] || has_data || fail_as_blank "would erase the replicas on broker $others"
 }
 
-# list_replicas_except BROKERS: reads partitions, and prints the brokers that have their replicas, except BROKERS and this one.
-list_replicas_except() {
+# list_other_replicas BROKERS: reads partitions, and prints the brokers that have their replicas, except BROKERS and this one.
+list_other_replicas() {
   local id
   for id in $(grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
     has_word "$BROKER_ID $1" "$id" || echo "$id"
@@ -77,7 +77,7 @@ list_replicas_except() {
 }
 
 fail_as_blank() {
-  fail "this broker has no data, and $1. Start the other brokers, or attach its old volume." \
+  fail "this broker has no data, and $1. Start the other brokers, or attach its old volume instead." \
     "If it is lost, continue from the other replicas: sudo kafka-node elect-leaders"
 }
 
@@ -87,7 +87,7 @@ step_elect-leaders() {
   brokers=$(ask_peers list_brokers) || true
   if [ "$brokers" ]; then
     partitions=$(list_partitions)
-    down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_replicas_except "$LOST $brokers")
+    down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_other_replicas "$LOST $brokers")
     [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
     ask_peers elect_unclean
   fi

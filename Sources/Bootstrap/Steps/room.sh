@@ -41,6 +41,7 @@ has_free_space() {
 stop_for_space() {
   local name
   touch $FULL_MARKER
+  is_docker_active || stop_broker_process "$FULL_MESSAGE"
   for name in "${@:2}"; do
     if is_running "$name"; then
       log "stopping $name: $FULL_MESSAGE"

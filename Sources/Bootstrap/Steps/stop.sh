@@ -13,16 +13,18 @@ stop_at_shutdown() {
 # Runs when kafka-node.service stops.
 stop_containers() {
   rm -f $FULL_MARKER
-  is_docker_active || stop_broker_process
+  is_docker_active || stop_broker_process "Docker is not running."
   compose stop
   stop_temporary_controller # with blank-combined
 }
 
-# Containers outlive Docker's daemon (`live-restore`). The broker is the Java process that has its data directory mounted.
+# stop_broker_process REASON: containers outlive Docker's daemon (`live-restore`). The broker is the Java process that has its data
+# directory mounted.
 stop_broker_process() {
   local pid
   for pid in $(pgrep java); do
     if [ "/proc/$pid/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]; then
+      log "stopping broker: $1"
       kill "$pid"
       timeout 120 tail --pid="$pid" -f /dev/null
     fi

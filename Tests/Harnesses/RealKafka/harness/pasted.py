@@ -124,7 +124,18 @@ def started_by_hand(_: Lab, machine: Machine) -> Machine:
     return machine
 
 
-@scenario("edited-broker", "`services` restarts an edited broker, but not a ZooKeeper that the operator has stopped", after="started-by-hand")
+@scenario("full-without-docker", "a full volume stops the broker while Docker's daemon is down", after="started-by-hand")
+def full_without_docker(lab: Lab, machine: Machine) -> Machine:
+    machine.out("systemctl stop docker.socket docker")
+    leave_free(machine, 1.5)
+    machine.wait_until(lambda: machine.run("test -e /data/kafka-data/.kafka_cleanshutdown")[0] == 0, "a clean shutdown of the broker")
+    machine.wait_for_console("stopping broker: /data is full")
+    expect(machine.run("rm /data/filler; kafka-node boot")[0], 0, "the exit status of `boot`")
+    checks.records_are_there(lab, machine, machine.records)
+    return machine
+
+
+@scenario("edited-broker", "`services` restarts an edited broker, but not a ZooKeeper that the operator has stopped", after="full-without-docker")
 def edited_broker(_: Lab, machine: Machine) -> None:
     machine.wait_for_boot()
     machine.out("sed -i 's/^\\( *\\)KAFKA_BROKER_ID: 1/&\\n\\1EDITED: by-hand/' /etc/kafka-node/docker-compose.yml; kafka-node services", 1800)
