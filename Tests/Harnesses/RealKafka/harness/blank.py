@@ -82,6 +82,24 @@ def lose_volume(lab: Lab, machines: list[Machine], is_crash: bool, is_first: boo
     return machines
 
 
+def return_volume(lab: Lab, machines: list[Machine]) -> None:
+    """Swaps the old volume back in while the blank broker waits, as "The data volume is lost" in docs/recover.md says."""
+    *survivors, blank = machines
+    old = blank.volumes["data"]
+    for machine in survivors:
+        machine.out("kafka-node compose stop broker")
+    for machine in machines:
+        machine.kill()
+    give_blank_volume(lab, blank)
+    for machine in machines:
+        machine.power_on()
+    blank.wait_for_console(HELD)
+    blank.kill()
+    blank.attach(old)
+    blank.power_on()
+    check_records(lab, machines)
+
+
 def lose_majority(lab: Lab, machines: list[Machine]) -> None:
     """Starts the survivor beside two blank nodes. Then follows "Two volumes are lost" in docs/recover.md."""
     survivor, *lost = machines
@@ -157,5 +175,6 @@ for name, (profile, options, start) in CLUSTERS.items():
                      after=previous)(partial(lose_volume, is_crash=stop == "crashed", is_first=order == "first"))
             previous = current
     scenario(f"blank-{name}-majority", "two blank voters form a quorum; the survivor keeps its records, and the cluster is recovered", after=previous)(lose_majority)
+scenario("old-volume", "a blank broker that waits gets its old volume back, and no record is lost", after="blank-zookeeper")(return_volume)
 scenario("prod-blank", "all brokers stop, and the last returns with a blank volume; it waits for the election, and no record is lost", after="prod-reboot",
          fast=True)(partial(lose_volume, is_crash=False, is_first=False))
