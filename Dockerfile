@@ -2,7 +2,7 @@
 ARG SWIFT=6.3
 FROM swift:${SWIFT}-bookworm AS build
 RUN apt-get update -q \
-    && apt-get install -q -y --no-install-recommends binutils git libyaml-dev make pkg-config zlib1g-dev
+    && apt-get install -q -y --no-install-recommends binutils git libyaml-dev libzopfli-dev make pkg-config zlib1g-dev
 WORKDIR /source
 COPY . .
 ARG TARGETARCH

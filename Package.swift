@@ -33,6 +33,7 @@ let package = Package(
   targets: [
     .systemLibrary(name: "CLibYAML", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"]), .brew(["libyaml"])]),
     .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"]), .brew(["zlib"])]),
+    .systemLibrary(name: "CZopfli", providers: [.apt(["libzopfli-dev"]), .brew(["zopfli"])]),
 
     .systemLibrary(name: "CLinux"),
     .target(name: "CVersion"),
@@ -49,14 +50,19 @@ let package = Package(
     .target(name: "Compose", dependencies: cluster),
     .target(
       name: "Bootstrap",
-      dependencies: compose + ["CZlib"],
-      exclude: ["Steps", "baseline.txt"],
+      dependencies: compose + ["CZlib", "CZopfli"],
+      exclude: ["Steps", "Units"],
       plugins: ["EmbedFiles"]
     ),
     .target(name: "Delivery", dependencies: bootstrap),
     .target(name: "Operations", dependencies: delivery, exclude: ["Commands"], plugins: ["EmbedFiles"]),
     .target(name: "Pages", dependencies: delivery, plugins: ["EmbedFiles"]),
-    .target(name: "State", dependencies: delivery + ["Operations"]),
+    .target(
+      name: "State",
+      dependencies: delivery + ["Operations"],
+      exclude: ["Legacy/support.txt"],
+      plugins: ["EmbedFiles"]
+    ),
     .target(name: "Change", dependencies: state),
     .target(name: "Rendering", dependencies: state + ["Change", "Pages"]),
     .target(name: "Verification", dependencies: cluster),
@@ -109,7 +115,7 @@ let package = Package(
     .testTarget(
       name: "CommandTests",
       dependencies: text + ["kafka-cloud-init", "TestSupport"],
-      exclude: ["Documentation/inspect-recipe.sh", "Documentation/stand-ins.sh"]
+      exclude: ["Documentation/inspect-recipe.sh", "Documentation/stand-ins.sh", "Files/node_files.py"]
     ),
   ]
 )

@@ -12,7 +12,7 @@ services:
   broker:
   schema-registry:
   rest-proxy: {environment: {KAFKA_REST_PRODUCER_ACKS: all}} # the default, acks=1, can lose acknowledged records
-  ksql-server: {environment: {KSQL_KSQL_STREAMS_ACKS: all}}
+  ksql-server: {on: [2, 3], environment: {KSQL_KSQL_STREAMS_ACKS: all}}
   kafka-manager:
 broker:
   num.partitions: 3 # default partition count of new topics

@@ -10,10 +10,13 @@ import PackagePlugin
   private static let embeddings = [
     "Catalog": (type: "TableFile", path: "Sources/Catalog/Tables"),
     "Bootstrap": (type: "StepFile", path: "Sources/Bootstrap"),
+    "State": (type: "LegacyFile", path: "Sources/State/Legacy/support.txt"),
     "Operations": (type: "CommandFile", path: "Sources/Operations/Commands"),
     "Pages": (type: "ManualFile", path: "SECURITY.md"),
     "kafka-cloud-init": (type: "DiagnosticReference", path: "docs/findings.md"),
   ]
+
+  private static let unitTypes: [String] = ["service", "timer", "conf"]
 
   func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
     guard let (type, path) = Self.embeddings[target.name] else {
@@ -28,22 +31,27 @@ import PackagePlugin
       .buildCommand(
         displayName: "Embedding \(path)",
         executable: URL(filePath: "/bin/sh"),
-        arguments: [script.path, type, output.path] + files.flatMap { [propertyName(of: $0), $0.path] },
+        arguments: [script.path, type, output.path] + files.flatMap { [propertyName(of: $0), name(of: $0), $0.path] },
         inputFiles: [script] + files,
         outputFiles: [output]
       )
     ]
   }
 
-  /// The file itself, or the scripts and tables in a directory and its subdirectories.
+  /// The file itself, or the scripts, tables and units in a directory and its subdirectories.
   private func files(at url: URL) throws -> [URL] {
     guard url.pathExtension.isEmpty else { return [url] }
     return try FileManager.default.subpathsOfDirectory(atPath: url.path).sorted().map { url.appending(path: $0) }
-      .filter { ["sh", "txt"].contains($0.pathExtension) && !$0.lastPathComponent.hasPrefix(".") }
+      .filter { (["sh", "txt"] + Self.unitTypes).contains($0.pathExtension) && !$0.lastPathComponent.hasPrefix(".") }
+  }
+
+  /// A unit keeps its extension, because a timer has the name of its service.
+  private func name(of file: URL) -> String {
+    (Self.unitTypes.contains(file.pathExtension) ? file : file.deletingPathExtension()).lastPathComponent
   }
 
   private func propertyName(of file: URL) -> String {
-    let words = file.deletingPathExtension().lastPathComponent.split(separator: "-")
+    let words = name(of: file).split { $0 == "-" || $0 == "." }
     return words.prefix(1).joined().lowercased() + words.dropFirst().map(\.capitalized).joined()
   }
 }

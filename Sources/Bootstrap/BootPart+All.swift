@@ -8,7 +8,7 @@ extension BootPart {
   /// All shell files in the `Steps` directory, with their variables.
   ///
   /// The steps are in boot order. A failing step blocks all later steps, so important steps come first. If a step is
-  /// listed twice, its two conditions exclude each other. The order of the files of `Baseline` must stay.
+  /// listed twice, its two conditions exclude each other.
   static let all: [BootPart] = [
     .functions(.head, .core).reading([
       NodeVariable("CLUSTER", needsNewInstance: .ifChanged) { $0.cluster.name },
@@ -27,9 +27,9 @@ extension BootPart {
     .functions(.kafka).reading([
       NodeVariable("BOOTSTRAP", needsNewInstance: .never) { $0.cluster.clientSettings.bootstrap }
     ]),
-    .functions(.zookeeperServer) { $1.hasZooKeeper && ($1.holdsBlankBrokers || $1.checksQuorum) },
-    .functions(.ensemble) { $1.checksQuorum && $1.hasZooKeeper },
-    .functions(.quorum) { $1.checksQuorum && !$1.hasZooKeeper },
+    .functions(.zookeeperServer) { $1.hasZooKeeper },
+    .functions(.ensemble) { $1.hasZooKeeper },
+    .functions(.quorum) { !$1.hasZooKeeper },
     .functions(.blankZookeeper) { $1.holdsBlankBrokers && $1.hasZooKeeper },
     .functions(.docker).reading([
       NodeVariable("COMPOSE_FILE", needsNewInstance: .never) {

@@ -8,9 +8,9 @@ struct BootPart: Sendable {
 
   /// Where a script from `Steps` is installed on the node, unless it moves to the bundle.
   enum Destination {
-    /// /usr/sbin/kafka-node, as plain text, up to `CodeLayout.compact`.
+    /// /usr/sbin/kafka-node, as plain text.
     case core
-    /// The same, but only in `CodeLayout.readable`.
+    /// The same, unless the code is shrunk.
     case main
     /// /etc/kafka-node/support.sh, without comments.
     case support
@@ -65,12 +65,8 @@ struct BootPart: Sendable {
   var text: Substring { file.text.removingPrefix(BootScript.shebang) ?? file.text[...] }
 
   /// Whether the part is in /usr/sbin/kafka-node, unless it moves to the bundle.
-  func isPlainText(in layout: CodeLayout) -> Bool {
-    switch layout {
-    case .readable, .baseline: destination != .support
-    case .compact: destination == .core
-    case .minimal, .withoutQuorumCheck, .withoutBlankCheck: file == .head
-    }
+  func isPlainText(in packing: Packing) -> Bool {
+    destination == .core || destination == .main && packing.shrunk == .nothing
   }
 
   /// The comment at the top of the file.

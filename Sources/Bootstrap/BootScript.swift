@@ -1,6 +1,7 @@
 import Cluster
 import Compose
 import Text
+import YAML
 
 /// The shell code that runs on a cluster's nodes.
 ///
@@ -19,16 +20,18 @@ struct BootScript {
 
   /// The text of /usr/sbin/kafka-node.
   let main: String
+  /// The units and Docker's settings that cloud-init writes. support.sh writes the others.
+  let systemFiles: [NodeFile]
+  /// The first commands of `runcmd`.
+  let startCommands: [String]
   /// The source of support.sh, including the comments.
   private let kept: String
   /// The source of the code that nodes download from Parameter Store; empty if all of it fits in the user-data.
   private let moved: String
 
-  /// Assembles a single script that serves all nodes, whose support.sh ends with `installer`.
-  ///
-  /// Because the nodes share the script, a CloudFormation template has to contain it only once.
-  init(for nodes: [RenderedNode], in cluster: Cluster, installer: String?) {
-    let layout: CodeLayout = cluster.userDataFormat.layout
+  /// Assembles a single script that serves all nodes, so that a CloudFormation template has to contain it only once.
+  init(for nodes: [RenderedNode], in cluster: Cluster) {
+    let packing: Packing = cluster.packing
     let parts: [BootPart] = BootPart.needed(by: nodes, in: cluster)
     let names: Set<String> = Set(parts.map(\.name))
     func isBundled(_ part: BootPart) -> Bool {
@@ -37,14 +40,26 @@ struct BootScript {
         ? cluster.bundle == .fullWithMainSteps : cluster.waitsForBundle
     }
     func text(where isIncluded: (BootPart) -> Bool) -> String {
-      parts.filter(isIncluded).compactMap { part in
-        layout == .baseline ? Baseline.text(of: part.file, in: cluster) : Self.text(of: part, among: names)
-      }.joined(separator: "\n")
+      parts.filter(isIncluded).map { Self.selectingLines(of: String($0.text), for: names) }.joined(separator: "\n")
     }
-    let plain: String = text { $0.isPlainText(in: layout) && !isBundled($0) } + "\nmain \"$@\"\n"
-    let hasComments: Bool = layout == .readable || layout == .baseline
-    main = Self.shebang + (hasComments ? plain : Self.stripped(plain, keepsIndentation: true))
-    kept = text { !$0.isPlainText(in: layout) && !isBundled($0) } + (installer.map { "\n\($0)" } ?? "")
+    // support.sh comes too late for a file that the profile replaces or extends.
+    let ownPaths: [String] = (cluster.cloudConfig["write_files"]?.sequence ?? []).compactMap {
+      $0.mapping?["path"]?.scalar?.text
+    }
+    let files: [NodeFile] = SystemFiles.all(
+      of: cluster,
+      parts: names,
+      networkCount: nodes.map(\.networkCount).max() ?? 1
+    )
+    let installed: [NodeFile] = packing.shrunk == .nothing ? [] : files.filter { !ownPaths.contains($0.path) }
+    systemFiles = files.filter { file in !installed.contains { $0.path == file.path } }
+    startCommands = installed.isEmpty ? SystemFiles.commands(of: cluster) : ["kafka-node units"]
+
+    let plain: String = text { $0.isPlainText(in: packing) && !isBundled($0) } + "\nmain \"$@\"\n"
+    main = Self.shebang + (packing.shrunk == .nothing ? plain : Self.stripped(plain, keepsIndentation: true))
+    kept =
+      text { !$0.isPlainText(in: packing) && !isBundled($0) }
+      + (installed.isEmpty ? "" : "\n\(SystemFiles.installer(of: installed, in: cluster))")
     moved = text(where: isBundled)
   }
 
@@ -58,21 +73,22 @@ struct BootScript {
 
   var bundled: String { Self.stripped(moved, keepsIndentation: true) }
 
-  /// A part's text, without the lines that need a part that is not in `names`.
-  private static func text(of part: BootPart, among names: Set<String>) -> String {
-    let text: String = String(part.text)
-    if !text.bytewise.contains(condition) { return text }
-    return text.bytewise.split(separator: "\n", omittingEmptySubsequences: false).compactMap { line -> Substring? in
-      let pieces: [Substring] = line.bytewise.split(separator: condition)
-      if pieces.count < 2 { return line }
-      return names.contains(String(pieces[1])) ? pieces[0] : nil
-    }.joined(separator: "\n")
+  /// The text without the lines that need a part that is not in `names`.
+  static func selectingLines(of text: String, for names: Set<String>) -> String {
+    let pieces: [Substring] = text.bytewise.split(separator: condition)
+    return pieces.dropFirst().reduce(into: String(pieces[0])) { selected, piece in
+      let name: Substring = piece.prefix(before: "\n")
+      if !names.contains(String(name)) {
+        selected.removeSubrange((selected.utf8.lastIndex(of: UInt8(ascii: "\n")) ?? selected.startIndex)...)
+      }
+      selected += piece[name.endIndex...]
+    }
   }
 
   /// Removes comments and blank lines, as `grep -Ev '^ *(#|$)'` does.
   ///
   /// No code in `Steps` depends on its indentation, not even the Python.
-  private static func stripped(_ source: String, keepsIndentation: Bool) -> String {
+  static func stripped(_ source: String, keepsIndentation: Bool) -> String {
     var bytes: [UInt8] = []
     for line in Array(source.utf8).lines {
       let code: ArraySlice<UInt8> = line.drop { $0 == UInt8(ascii: " ") }

@@ -3,20 +3,13 @@ import Catalog
 import Diagnostics
 import Services
 
-/// The checks of a node that can give way to the profile's content.
+/// What the check of a blank volume needs to know.
 extension Cluster {
   /// Whether a broker that has lost its data waits until it can't become a leader.
-  package var holdsBlankBrokers: Bool { canAskPeers && userDataFormat.layout < .withoutBlankCheck }
-
-  /// Whether `kafka-node status` checks the quorum.
-  var checksQuorum: Bool { userDataFormat.layout < .withoutQuorumCheck }
-
-  /// What the nodes lack because of the layout, as phrases for a message.
-  package var omittedCode: [String] {
-    (userDataFormat.layout == .baseline ? ["the fixes of the boot steps since version 0.6"] : [])
-      + (canAskPeers && !holdsBlankBrokers
-        ? ["the check that keeps a broker with a blank volume from erasing the other replicas"] : [])
-      + (checksQuorum ? [] : ["the check of the quorum in `kafka-node status`"])
+  ///
+  /// It must ask its peers, and has client settings only for plaintext, and for the certificates that `security` creates.
+  package var holdsBlankBrokers: Bool {
+    nodes.count > 1 && (isSecured || interBrokerListener.securityProtocol.value == .plaintext)
   }
 
   /// Whether the controllers of a new cluster register in its metadata log, as they do from metadata version 3.7 (KIP-919).
@@ -25,11 +18,6 @@ extension Cluster {
   var registersControllers: Bool {
     release.number >= Version(7, 7, 0)
       && !brokerProperties.contains { $0.name.value == "inter.broker.protocol.version" }
-  }
-
-  /// The node has client settings only for plaintext, and for the certificates that `security` creates.
-  private var canAskPeers: Bool {
-    nodes.count > 1 && (isSecured || interBrokerListener.securityProtocol.value == .plaintext)
   }
 
   /// The arguments that follow `--bootstrap-server` for a tool that asks the other brokers.

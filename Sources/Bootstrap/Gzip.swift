@@ -1,4 +1,5 @@
 import CZlib
+import CZopfli
 
 /// Compresses bytes in gzip format (RFC 1952).
 ///
@@ -33,6 +34,22 @@ package func gzip(_ bytes: [UInt8], usesLargeBlocks: Bool = false) -> [UInt8] {
     }
     count = unsafe Int(stream.total_out)
   }
+}
+
+/// Like `gzip`, with a result that is 2 to 4% smaller, in 10 to 50 times the time.
+///
+/// libdeflate is faster, but its output differs between its versions, and so between the machines of one team.
+package func zopfli(_ bytes: [UInt8], usesLargeBlocks: Bool = false) -> [UInt8] {
+  var options: ZopfliOptions = ZopfliOptions()
+  unsafe ZopfliInitOptions(&options)
+  // More iterations save less than 10 bytes.
+  options.numiterations = usesLargeBlocks ? 1 : 3
+  options.blocksplitting = usesLargeBlocks ? 0 : 1
+  var output: UnsafeMutablePointer<UInt8>? = nil
+  var count: Int = 0
+  unsafe ZopfliCompress(&options, ZOPFLI_FORMAT_GZIP, bytes, bytes.count, &output, &count)
+  defer { unsafe free(output) }
+  return unsafe Array(UnsafeBufferPointer(start: output, count: count))
 }
 
 /// Compresses bytes in gzip format, and pads the result to a multiple of three bytes.

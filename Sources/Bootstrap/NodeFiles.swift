@@ -11,6 +11,8 @@ struct NodeFile {
   ///
   /// Set this only for files that hold nothing but our own text, names and numbers; see `NodeBundle`.
   var isBundled = false
+  /// The first case in which the file is encoded.
+  var encodedFrom: Packing.Shrunk = .otherFiles
 
   /// The file as an entry in cloud-init's `write_files`, with the default mode of 0644.
   var item: YAMLNode { ["path": .string(path), "content": .literal(content)] }
@@ -28,7 +30,11 @@ struct NodeFile {
     func composeFile(of node: RenderedNode) -> String { String(decoding: node.composeFile, as: UTF8.self) }
     guard cluster.hasVolumeIdentity else {
       return [
-        NodeFile(path: "/etc/kafka-node/docker-compose.yml", content: composeFile(of: nodes[0])),
+        NodeFile(
+          path: "/etc/kafka-node/docker-compose.yml",
+          content: composeFile(of: nodes[0]),
+          encodedFrom: .composeFiles
+        ),
         NodeFile(path: settingsPath, content: NodeEnvironment.text(for: nodes[0], in: cluster)),
       ] + others
     }
@@ -36,7 +42,11 @@ struct NodeFile {
     let brokers = zip(nodes, settings.own).flatMap { node, own in
       [
         NodeFile(path: "/etc/kafka-node/broker-\(node.node.id).env", content: own, isBundled: cluster.waitsForBundle),
-        NodeFile(path: "/etc/kafka-node/broker-\(node.node.id).yml", content: composeFile(of: node)),
+        NodeFile(
+          path: "/etc/kafka-node/broker-\(node.node.id).yml",
+          content: composeFile(of: node),
+          encodedFrom: .composeFiles
+        ),
       ]
     }
     return [

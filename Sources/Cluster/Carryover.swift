@@ -21,7 +21,9 @@ package struct Carryover: Sendable {
   /// Whether the cluster runs without a hosted zone, in which case its host names already resolve some other way.
   package var lacksHostedZone = false
   /// The form of the user-data that the nodes were launched with; nil for a new cluster.
-  package var userDataFormat: UserDataFormat?
+  package var userDataForm: UserDataForm?
+  /// Whether their bundle has only the monitoring files.
+  package var hasMonitoringBundle: Bool = false
 
   // MARK: Growing
 

@@ -82,7 +82,7 @@ package struct Cluster: Sendable {
   package let composeImage: String
   /// Images in Amazon ECR, including those of an `--upstream` compose file.
   package internal(set) var privateImages: [PrivateImage] = []
-  package internal(set) var userDataFormat: UserDataFormat = .text
+  package internal(set) var packing: Packing = .text
   package let rootVolume: Volume
   package let keyName: String?
   /// The ids of existing security groups; empty if the program creates a security group.

@@ -20,6 +20,7 @@ package struct NewProfile: Sendable {
   package var keyName: String?
   package var securityGroups: [String] = []
   package var delivery: [DeliveryMethod] = []
+  package var userDataForm: UserDataForm?
   /// Whether all brokers share one launch template and one Auto Scaling group.
   package var isForOneGroup = false
   package var vpc: String?
@@ -191,7 +192,21 @@ package struct NewProfile: Sendable {
       )
     }
     if let delivery = list(delivery.map(\.rawValue)) { parts.append((nil, .init(key: "delivery", value: delivery))) }
+    if let userDataForm {
+      parts.append(
+        (Self.comment(on: userDataForm), .init(key: "user_data_form", value: .string(userDataForm.rawValue)))
+      )
+    }
     return parts
+  }
+
+  private static func comment(on form: UserDataForm) -> String {
+    switch form {
+    case .text: "You paste user-data.yaml. `gzip` has more space, and leaves every file in user-data.yaml readable."
+    case .gzip: "The user-data is compressed to fit EC2's 16 KB; user-data.yaml is its readable copy."
+    case .bundle:
+      "EC2's 16 KB of user-data are too tight, so the nodes download part of their code from Parameter Store."
+    }
   }
 
   /// The size in GiB of a root volume that holds the operating system, Docker, and the images of two releases.

@@ -86,12 +86,12 @@ package struct Pipeline {
     let (cluster, state, upstream) = (profile.cluster, profile.state, upstream?.tree)
     guard let compose = ComposeFiles(of: cluster, upstream: upstream, carryover: profile.carryover, into: &diagnostics)
     else { return nil }
-    let userData = UserDataPacker.packing(
-      cluster,
+    let userData: PackedUserData = UserDataPacker(
+      cluster: cluster,
       compose: compose,
       encoding: encoding,
-      previous: profile.carryover.userDataFormat
-    ).fittingTemplate(compose: compose, encoding: encoding, carryover: profile.carryover)
+      carryover: profile.carryover
+    ).pack()
 
     if purpose == .write { profile.checkName(into: &diagnostics) }
     var changeDiagnostics = DiagnosticCollector()

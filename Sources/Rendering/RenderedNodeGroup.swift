@@ -10,7 +10,7 @@ package struct RenderedNodeGroup: Sendable {
   /// The nodes that use the launch template.
   package let nodes: [RenderedNode]
   /// The encoding of the user-data that is sent to EC2.
-  package let form: Encoding
+  package let encoding: Encoding
   let userData: UserData
 
   /// Combines a launch template with its user-data in the requested encoding.
@@ -20,7 +20,7 @@ package struct RenderedNodeGroup: Sendable {
     self.template = template
     self.nodes = nodes
     self.userData = userData
-    form = userData.gzip != nil && !encoding.isCompressed ? .gzipBase64 : encoding
+    self.encoding = userData.gzip != nil && !encoding.isCompressed ? .gzipBase64 : encoding
   }
 
   /// The launch template's name, directory and image.
@@ -30,13 +30,13 @@ package struct RenderedNodeGroup: Sendable {
   package var document: [UInt8] { userData.document }
 
   /// The bytes that count towards EC2's size limit: the user-data after any compression, but before base64.
-  package var launchedBytes: [UInt8] { form.isCompressed ? compressed : document }
+  package var launchedBytes: [UInt8] { encoding.isCompressed ? compressed : document }
 
   private var compressed: [UInt8] { userData.gzip ?? gzip(document) }
 
   /// The user-data in the given encoding.
-  package func encoded(_ form: Encoding) -> [UInt8] {
-    switch form {
+  package func encoded(_ encoding: Encoding) -> [UInt8] {
+    switch encoding {
     case .plain: document
     case .gzip: compressed
     case .base64: Array(base64(document).utf8)

@@ -21,10 +21,11 @@ package struct Rendering: Sendable {
   /// The files in the output directory that the previous render generated; nil if the directory was not read.
   package let previousFiles: GeneratedFileSet?
   package private(set) var files: [OutputFile] = []
-  /// Builds the user-data, support.sh, and the bundle that nodes download at boot.
-  let builder: UserDataBuilder
+  /// Whether the files replace those of a draft.
+  package let replacesDraft: Bool
+  let hasOwnGitAttributes: Bool
+  let userData: PackedUserData
   let carryover: Carryover
-  let templateFile: TemplateFile
   let lineage: Lineage
   /// The version of kafka-cloud-init.
   let program: String
@@ -33,19 +34,19 @@ package struct Rendering: Sendable {
   /// The output directory's path, as shown to the user.
   let directory: String
 
-  init(_ resolved: ResolvedProfile, userData: UserDataPacker, rollout: Rollout, program: String, upstream: Source?) {
+  init(_ resolved: ResolvedProfile, userData: PackedUserData, rollout: Rollout, program: String, upstream: Source?) {
     cluster = userData.cluster
     nodeGroups = userData.nodeGroups
-    builder = userData.builder
+    self.userData = userData
     self.rollout = rollout
     previousFiles = resolved.state?.generatedFiles
     carryover = resolved.carryover
-    let templateFile: TemplateFile = TemplateFile(userData: userData, carryover: carryover)
-    self.templateFile = templateFile
+    replacesDraft = resolved.state?.isDraft == true
+    hasOwnGitAttributes = resolved.state?.hasOwnGitAttributes == true
     lineage = Lineage(
       of: cluster,
       files: {
-        let template: [[UInt8]] = userData.cluster.delivers(.cloudformation) ? [templateFile.bytes] : []
+        let template: [[UInt8]] = userData.template.map { [$0.bytes] } ?? []
         return (userData.nodeGroups.map(\.document), [userData.nodeGroups[0].nodes[0].composeFile] + template)
       },
       stage: rollout.order.stage,
@@ -61,7 +62,6 @@ package struct Rendering: Sendable {
   /// Reports what the files need from AWS, and the limits of AWS that they exceed.
   func checkLimits(into diagnostics: inout DiagnosticCollector) {
     if cluster.bundle != nil { reportBundle(into: &diagnostics) }
-    reportOmittedCode(into: &diagnostics)
     checkTemplate(into: &diagnostics)
     AccessPolicy.checkSize(in: cluster, into: &diagnostics)
   }
@@ -75,16 +75,12 @@ package struct Rendering: Sendable {
   private static let maxEntries = [("Resources", 500), ("Parameters", 200), ("Outputs", 200)]
 
   private func checkTemplate(into diagnostics: inout DiagnosticCollector) {
-    // Check only clusters with more than 16 launch templates, or with a bundle. Others never reach CloudFormation's limits.
-    guard cluster.delivers(.cloudformation),
-      nodeGroups.count > TemplateFile.maxInlineNodeGroups || cluster.bundle != nil
-    else { return }
-    let template = templateFile.template(asGzip: true)
+    guard let template: TemplateFile = userData.template else { return }
     let excess = Self.maxEntries.compactMap { section, most -> (what: String, most: Int)? in
-      let count = template.sections[section]?.mapping?.entries.count ?? 0
+      let count = template.content.sections[section]?.mapping?.entries.count ?? 0
       return count > most ? ("\(count) \(section.lowercased())", most) : nil
     }
-    let size = excess.isEmpty ? template.bytes().count : 0
+    let size = template.bytes.count
     guard
       let (what, most) = excess.first
         ?? (size > Self.largestStoredTemplate ? ("\(size) bytes", Self.largestStoredTemplate) : nil)
@@ -99,15 +95,11 @@ package struct Rendering: Sendable {
 
   // MARK: Sizes
 
-  /// The launch template with the largest user-data; nil if there are no launch templates.
-  ///
-  /// In a tie, the first one wins.
-  package var largest: RenderedNodeGroup? {
-    nodeGroups.max { $0.document.count < $1.document.count }
-  }
+  /// The bytes of EC2's size limit that the largest user-data leaves free.
+  package var freeSpace: Int { nodeGroups.map { -$0.userData.excess }.min() ?? 0 }
 
   /// The size in bytes of each launch template's user-data after gzip compression.
   package var compressedSizes: [Int] {
-    nodeGroups.map { ($0.userData.gzip ?? gzip(builder.documentForGzip(of: $0.userData))).count }
+    zip(nodeGroups, userData.documentsForGzip).map { ($0.userData.gzip ?? gzip($1)).count }
   }
 }

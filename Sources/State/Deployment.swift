@@ -50,6 +50,8 @@ package struct Deployment: Sendable {
   package private(set) var manifest = RenderManifest()
   /// The list of users and ACLs; empty if there is none.
   package var acls: [UInt8] = []
+  /// The decoded files of the first user-data, and the bundle; nil if the user-data can't be read.
+  package internal(set) var nodeCode: String?
 
   /// The KRaft quorum; nil if the cluster has ZooKeeper.
   var quorum: Carryover.Quorum? {

@@ -20,6 +20,8 @@ package struct PreviousState: Sendable {
   package let generatedFiles: GeneratedFileSet
   /// Whether `cluster.sh` has recorded a launch, or Terraform has been initialized in the directory.
   package let isLaunched: Bool
+  /// Whether the user has put a `.gitattributes` there, which `render` then leaves alone.
+  package let hasOwnGitAttributes: Bool
 
   /// The state that a profile with `draft: true` is rendered over.
   ///
@@ -34,6 +36,10 @@ package struct PreviousState: Sendable {
     if case .absent = content { return state }
     state.content = .draft(deployment)
     return state
+  }
+
+  package var isDraft: Bool {
+    if case .draft = content { true } else { false }
   }
 
   package var isDamaged: Bool {

@@ -67,9 +67,13 @@ package struct StateLoader {
       deployment.topics = topics.bytewise.split(separator: "\n").compactMap(Topic.init)
       deployment.stage = StageRecord(manifest: manifest, history: history)
       deployment.lineage = Lineage(manifest) { [read] in try? read($0)?.get() }
+      let bundle: [UInt8]? = try? read(NodeBundle.path)?.get()
+      let userData: YAMLNode? = userData(ofBroker: manifest.nodes.keys.min() ?? 0)
+      deployment.nodeCode = userData.map { Self.files(in: $0).joined() + String(decoding: bundle ?? [], as: UTF8.self) }
       content = .present(deployment)
       carryover.add(deployment)
-      carryover.userDataFormat = userDataFormat(of: manifest)
+      carryover.userDataForm = bundle == nil ? userData.flatMap { Self.form(of: $0, manifest) } : .bundle
+      carryover.hasMonitoringBundle = bundle.map(NodeBundle.hasSteps) == false
       carryover.commands = PreviousCommands(in: nodes.map(\.composeFile) + userDataWithScripts(of: manifest))
     }
     return PreviousState(
@@ -77,7 +81,8 @@ package struct StateLoader {
       content: content,
       carryover: carryover,
       generatedFiles: generatedFiles,
-      isLaunched: isLaunched
+      isLaunched: isLaunched,
+      hasOwnGitAttributes: has(".gitattributes") && !generatedFiles.contains(".gitattributes")
     )
   }
 
@@ -150,25 +155,30 @@ package struct StateLoader {
   }
 
   /// The form of the user-data, as the files show it, because earlier versions of this program recorded none.
-  private func userDataFormat(of manifest: RenderManifest) -> UserDataFormat? {
-    if let bundle: [UInt8] = try? read(NodeBundle.path)?.get() {
-      return .bundled(NodeBundle.hasSteps(bundle) ? .full : .monitoring)
-    }
-    let directory: String = has("brokers") ? "brokers" : "broker-\(manifest.nodes.keys.min() ?? 0)"
-    let document: [UInt8]? = try? read("\(directory)/user-data.yaml")?.get()
-    return document.map { $0.normalizedText.count > UserData.limit ? .gzip : .text }
+  private static func form(of userData: YAMLNode, _ manifest: RenderManifest) -> UserDataForm? {
+    if userData.location?.source.bytes.count ?? 0 <= UserData.limit { return .text }
+    // With `--encoding gzip`, version 0.6 wrote the large document even if text would have fitted.
+    return manifest.text("program") == "0.6.0" ? nil : .gzip
   }
 
-  /// One user-data document for each distinct set of commands and files from the profile.
-  ///
-  /// A damaged document is left out, because `render` writes it again.
+  /// One user-data document, with its decoded files, for each distinct set of commands and files from the profile.
   private func userDataWithScripts(of manifest: RenderManifest) -> [YAMLNode] {
-    var (loader, seen): (StateLoader, Set<[String]>) = (self, [[]])
-    return manifest.nodes.sorted { $0.key < $1.key }.compactMap { id, entry in
+    var seen: Set<[String]> = [[]]
+    return manifest.nodes.sorted { $0.key < $1.key }.flatMap { id, entry -> [YAMLNode] in
       let keys = entry.entries.map(\.key).filter { $0 == "user_data.runcmd" || $0.bytewise.hasPrefix("write_files.") }
-      guard seen.insert(keys).inserted else { return nil }
-      return loader.document(at: "\(has("brokers") ? "brokers" : "broker-\(id)")/user-data.yaml")
+      guard seen.insert(keys).inserted, let document: YAMLNode = userData(ofBroker: id) else { return [] }
+      return [document] + Self.files(in: document).map(YAMLNode.string)
     }
+  }
+
+  /// A damaged document is not an error, because `render` writes it again.
+  private func userData(ofBroker id: Int) -> YAMLNode? {
+    var loader: StateLoader = self
+    return loader.document(at: "\(has("brokers") ? "brokers" : "broker-\(id)")/user-data.yaml")
+  }
+
+  private static func files(in userData: YAMLNode) -> [String] {
+    (userData.mapping?["write_files"]?.sequence ?? []).map { String(decoding: $0.decodedContent ?? [], as: UTF8.self) }
   }
 
   private mutating func node(withID id: Int) -> NodeSnapshot? {

@@ -168,7 +168,8 @@ struct CommandContext {
   }
 
   var status: ExitStatus {
-    failure ?? (hasErrors ? .failure : .success)
+    let failsOnWarning: Bool = invocation.has(.strict) && diagnostics.all.contains { $0.severity == .warning }
+    return failure ?? (hasErrors || failsOnWarning ? .failure : .success)
   }
 }
 

@@ -45,8 +45,6 @@ import Testing
 
   /// All shell code of a profile's nodes as one script, with its comments.
   private func script(of profile: String) throws -> String {
-    let isComplete = try rendering(profile: "cluster: prod\n" + profile).cluster.omittedCode.isEmpty
-    let profile = (isComplete ? "" : "user_data_form: bundle\n") + profile
     let support = try #require(
       try rendering(profile: "cluster: prod\n" + profile).files.first { $0.path == "support.sh" }
     )

@@ -173,7 +173,7 @@ struct StatusTests {
     let run = try machine.run(
       "mv /bundle.sh /etc/kafka-node; . /on-node.sh; list_missing_markers \(markers.joined(separator: " ")) later_fix"
     )
-    #expect(markers.count == 4 && run.output == "lacks: later_fix\n", "\(run.output)")
+    #expect(markers.count == 5 && run.output == "lacks: later_fix\n", "\(run.output)")
   }
 
   @Test(

@@ -83,7 +83,7 @@ import Testing
     #expect(
       paths == ["cluster.json"] + nodes + [
         "support.sh", "iam/operator.json", "iam/developer.json", "cluster.sh", "topology.svg", "index.html",
-        "README.md",
+        "README.md", ".gitattributes",
       ]
     )
   }

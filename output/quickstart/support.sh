@@ -460,6 +460,71 @@ yum_install() {
   yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"
 }
 
+# Formats the data volume if it is unused.
+step_disk() {
+  local disk
+  disk=$(find_by_uuid)
+  if [ -z "$disk" ]; then
+    check_disks_readable
+    disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
+    is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+    format_disk "$disk"
+  elif was_mkfs_interrupted "$disk"; then
+    format_disk "$disk"
+  fi
+  rm -f "$MKFS_MARKER"
+  sync
+}
+
+# An unused EBS sector is all zeros, or random if encrypted.
+is_unused() {
+  local count
+  count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable."
+  [ "$count" = 0 ]
+}
+
+# od prints each sector as one line of 8-byte words. Random sectors have no word of zeros, and no 8 words of ASCII in a row.
+list_used_sectors() {
+  local all_zeros='^[ 0]*$' zero_word=' 0{16}' ascii_word=' ([0-7].){8}'
+  od -An -v -tx8 -w512 | sed -En "/$all_zeros/d; /$zero_word|($ascii_word){8}/p"
+}
+
+format_disk() {
+  start_mkfs "$1"
+  # Random bytes can look like a signature.
+  wipefs -a "$1"
+  make_file_system "$1"
+  udevadm trigger --settle --name-match="$1"
+}
+
+# Mounts the data volume.
+step_mount() {
+  check_file_system
+  mountpoint -q "$MOUNT" || lock_mount_point
+  add_to_fstab
+  mountpoint -q "$MOUNT" || mount "$MOUNT"
+  is_volume_mounted || fail "another disk is mounted at $MOUNT. Unmount it."
+}
+
+# replace_fstab LINE: replaces the entry for the mount point in one rename, and keeps the original file.
+replace_fstab() {
+  [ -e /etc/fstab.orig ] || cp /etc/fstab /etc/fstab.orig
+  awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > /etc/fstab.new
+  echo "$1" >> /etc/fstab.new
+  sync
+  mv /etc/fstab.new /etc/fstab
+  systemctl daemon-reload
+}
+
+# Creates the data directories.
+step_directories() {
+  local name
+  for name in $DATA_DIRECTORIES; do
+    mkdir -p "$MOUNT/$name"
+    [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || set_owner "$MOUNT/$name"
+  done
+}
+
 # Generates passwords once and keeps them on the volume, readable only by root. Compose reads them from .env.
 step_secrets() {
   local name file=$MOUNT/.kafka-node
@@ -498,6 +563,13 @@ step_metadata() {
 # kafka-cloud-init 0.1 called this step `identity`.
 step_identity() {
   step_metadata
+}
+
+# Starts the broker, unless that could lose records.
+step_start() {
+  has_free_space || fail "$FULL_MESSAGE"
+  start_docker
+  compose_up $BROKER_SERVICES
 }
 
 # Waits until the broker responds as a member of the cluster.
@@ -541,6 +613,25 @@ require_kafka() {
   for name in $BROKER_SERVICES; do
     is_running "$name" || fail "$name is not running."
   done
+}
+
+# Checks out cp-all-in-one and installs our compose file.
+step_checkout() {
+  local repo=/opt/kafka-node
+  if [ ! -e $repo ]; then
+    rm -rf $repo.new
+    git init -q $repo.new
+    cd $repo.new || exit
+    check_out_commit || fail "git fetch failed."
+    sync
+    mv $repo.new $repo
+  fi
+  cd "$repo/$DIRECTORY" || exit
+  write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
+  # Compose then uses the original here too, with the same project and variables.
+  if [ ! "$COMPOSE_FILE" -ef docker-compose.yml ]; then
+    write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+  fi
 }
 
 # This file exists from the time that the data volume is full until it has free space again. It lists the containers to start then.
@@ -734,4 +825,52 @@ run_tool() {
     set -- "${@:1:words}" $option $BOOTSTRAP "${@:words + 1}"
   fi
   tool "$@"
+}
+
+# Installs and starts the units. cloud-init runs this once.
+step_units() {
+  install -Dm 644 /dev/stdin /etc/systemd/system/kafka-node.service << 'EOF'
+[Unit]
+After=docker.service
+Wants=kafka-node-boot.service
+[Service]
+RemainAfterExit=yes
+ExecStop=-/usr/sbin/kafka-node stop_containers
+TimeoutStopSec=10min
+[Install]
+WantedBy=multi-user.target
+EOF
+  install -Dm 644 /dev/stdin /etc/systemd/system/kafka-node-boot.service << 'EOF'
+[Unit]
+After=kafka-node.service
+PartOf=kafka-node.service
+[Service]
+ExecStart=/usr/sbin/kafka-node service
+RemainAfterExit=yes
+Restart=on-failure
+StandardOutput=journal+console
+EnvironmentFile=-/etc/environment
+EOF
+  install -Dm 644 /dev/stdin /etc/systemd/system/docker.service.d/kafka-node.conf << 'EOF'
+[Unit]
+RequiresMountsFor=/data
+[Service]
+ExecStartPre=/usr/sbin/kafka-node check_volume
+EOF
+  install -Dm 644 /dev/stdin /etc/docker/daemon.json << 'EOF'
+{"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+EOF
+  install -Dm 644 /dev/stdin /etc/systemd/system/kafka-room.service << 'EOF'
+[Unit]
+After=docker.service
+[Service]
+ExecStart=/usr/sbin/kafka-node watch_volume
+ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+TimeoutStopSec=10min
+Restart=always
+StandardOutput=journal+console
+EOF
+  systemctl enable kafka-node || true
+  systemctl try-restart docker || true
+  systemctl start kafka-node || true
 }

@@ -4,6 +4,7 @@ package import Cluster
 package import Diagnostics
 import Services
 package import State
+import Text
 package import YAML
 
 /// How running nodes get from the previous render to the new one.
@@ -60,9 +61,9 @@ package struct Rollout: Sendable {
     let deployment = state?.deployment
     let oldFiles = Dictionary((deployment?.nodes ?? []).map { ($0.id, $0.composeFile) }) { first, _ in first }
     let acls = cluster.aclsFile
-    // The oldest output has no version.
-    let program: Version = deployment?.manifest.text("program").flatMap(Version.init) ?? Version(0, 0, 0)
-    let fixes: [NodeFix] = NodeFix.all(of: cluster).filter { $0.version > program }
+    let fixes: [NodeFix] = NodeFix.all(of: cluster).filter {
+      deployment?.nodeCode?.bytewise.contains($0.marker) == false
+    }
     for node in nodes {
       var entry = node.manifestEntry
       var hashes = AcceptedHashes(launch: node.launchHash, composeFile: node.composeFile, acls: acls)

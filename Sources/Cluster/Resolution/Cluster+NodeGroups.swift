@@ -31,13 +31,13 @@ extension Cluster {
     instanceProfile?.value ?? (needsPermissions ? hasVolumeIdentity ? stackName : "\(stackName)-\(directory)" : nil)
   }
 
-  /// A copy of the cluster whose nodes have the IAM roles to download these images and the bundle of this format.
+  /// A copy of the cluster whose nodes have the IAM roles to download these images and the bundle of this packing.
   ///
   /// The profile alone determines neither: an upstream compose file can add images, and the size of the user-data selects the bundle.
-  package func downloading(images: [String], format: UserDataFormat) -> Cluster {
+  package func packed(as packing: Packing, pulling images: [String]) -> Cluster {
     var copy: Cluster = self
     copy.privateImages = PrivateImage.all(of: images + [composeImage])
-    copy.userDataFormat = format
+    copy.packing = packing
     for index in nodeGroups.indices {
       copy.nodeGroups[index].instanceProfile = copy.roleName(of: nodeGroups[index].directoryName)
     }

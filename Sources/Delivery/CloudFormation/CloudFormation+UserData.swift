@@ -46,14 +46,16 @@ extension CloudFormation {
     let ofLaunches: [YAMLNode]
     /// The `Mappings` section that contains the shared suffix; nil if the user-data was not split.
     let mapping: YAMLNode?
+    /// The bytes by which the user-data would exceed EC2's limit if it were split, which costs up to 1 KB in gzip.
+    var excessIfSplit: Int = 0
   }
 
   /// Embeds the user-data documents as plain text or as base64-encoded gzip.
   ///
   /// CloudFormation converts plain text to base64 itself.
-  static func documents(_ documents: [[UInt8]], asGzip: Bool) -> Documents {
+  static func documents(_ documents: [[UInt8]], asGzip: Bool, usesZopfli: Bool) -> Documents {
     if asGzip || documents.contains(where: { String(decoding: $0, as: UTF8.self).hasDynamicReference }) {
-      return packed(documents, asGzip: asGzip)
+      return packed(documents, asGzip: asGzip, usesZopfli: usesZopfli)
     }
     let shared = commonSuffix(of: documents)
     let (mapping, references) = share(shared, asGzip: false)
@@ -68,25 +70,21 @@ extension CloudFormation {
   ///
   /// With gzip, each document's prefix and the shared suffix are compressed separately, and CloudFormation concatenates
   /// them. Concatenated gzip streams decompress to a single text (RFC 1952, section 2.2).
-  private static func packed(_ documents: [[UInt8]], asGzip: Bool) -> Documents {
+  private static func packed(_ documents: [[UInt8]], asGzip: Bool, usesZopfli: Bool) -> Documents {
     let shared = asGzip ? commonSuffix(of: documents) : []
-    let end = gzip(shared)
+    func compressed(_ bytes: [UInt8]) -> [UInt8] { usesZopfli ? zopfli(bytes) : gzip(bytes) }
+    let end = compressed(shared)
     let beginnings = shared.isEmpty ? [] : documents.map { gzipAlignedForBase64(Array($0.dropLast(shared.count))) }
-    if shared.isEmpty || beginnings.contains(where: { $0.count + end.count > UserData.limit }) {
-      return Documents(ofLaunches: documents.map { .string(base64(asGzip ? gzip($0) : $0)) }, mapping: nil)
+    let excess: Int = (beginnings.map(\.count).max() ?? 0) + end.count - UserData.limit
+    if shared.isEmpty || excess > 0 {
+      let whole: [YAMLNode] = documents.map { .string(base64(asGzip ? compressed($0) : $0)) }
+      return Documents(ofLaunches: whole, mapping: nil, excessIfSplit: max(excess, 0))
     }
     let (mapping, references) = share(Array(base64(end).utf8), asGzip: true)
     return Documents(
       ofLaunches: beginnings.map { ["Fn::Join": ["", YAMLNode(.sequence([.string(base64($0))] + references))]] },
       mapping: mapping
     )
-  }
-
-  /// Whether a template can hold the text that the documents share only once, in gzip.
-  ///
-  /// Compressing a document in two parts costs up to 1 KB, which may exceed EC2's limit.
-  package static func canShareText(of documents: [[UInt8]]) -> Bool {
-    commonSuffix(of: documents).isEmpty || packed(documents, asGzip: true).mapping != nil
   }
 
   /// The longest suffix that all documents share, starting at an unindented line.

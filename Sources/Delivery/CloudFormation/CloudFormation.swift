@@ -13,9 +13,11 @@ package enum CloudFormation {
   package static let path = "cloudformation.yaml"
 
   /// A CloudFormation template that is built once and can then be written with different `Metadata` sections.
-  package struct Template {
+  package struct Template: Sendable {
     /// Parameters, conditions, mappings, resources and outputs.
     package let sections: Mapping
+    /// See `Documents.excessIfSplit`.
+    package let excessIfSplit: Int
     private let (head, rest): ([UInt8], [UInt8])
     private let stack: Stack
     private let asGzip: Bool
@@ -28,7 +30,8 @@ package enum CloudFormation {
     /// `userData` has one document per Auto Scaling group, in order.
     package init(of stack: Stack, userData: [[UInt8]], asGzip: Bool) {
       let cluster = stack.cluster
-      let documents = documents(userData, asGzip: asGzip)
+      let documents = documents(userData, asGzip: asGzip, usesZopfli: cluster.packing.usesZopfli)
+      excessIfSplit = documents.excessIfSplit
       let resources = resources(of: stack, userData: documents.ofLaunches)
       let head: Mapping = [
         "AWSTemplateFormatVersion": "2010-09-09",
@@ -55,8 +58,13 @@ package enum CloudFormation {
       let start = head + (["Metadata": metadata(of: stack, reading)] as YAMLNode).yamlBytes
       let size = start.count + rest.count
       guard asGzip, reading == nil, size > Self.inlineLimit, size < 2 * Self.inlineLimit else { return start + rest }
-      let dense = start + denseSections.yamlBytes
+      let dense: [UInt8] = denseBytes
       return dense.count <= Self.inlineLimit ? dense : start + rest
+    }
+
+    /// The smallest file that holds the template.
+    package var denseBytes: [UInt8] {
+      head + (["Metadata": metadata(of: stack, nil)] as YAMLNode).yamlBytes + denseSections.yamlBytes
     }
 
     /// The template's sections in a compact layout, with one line per parameter, resource and output.

@@ -138,7 +138,7 @@ package enum ClusterReadme {
       | --- | --- | --- | --- | --- | --- |
       \(rows.joined(separator: "\n"))
 
-      To see what a node does at boot, read its `user-data.yaml`. A failed step is retried every 30 seconds; `./cluster.sh status` and the \
+      To see what a node does at boot, read its `user-data.yaml` and `support.sh`. A failed step is retried every 30 seconds; `./cluster.sh status` and the \
       EC2 system log show which one.
       """
   }
@@ -151,13 +151,19 @@ package enum ClusterReadme {
 
           \(encodings[0] == .gzip ? "gunzip < \(file).gz" : "base64 --decode < \(file).gz.base64 | gunzip") | diff - \(file).yaml
       """
-    if cluster.userDataFormat.isCompressed { return ofGzip }
+    if cluster.packing.form != .text { return ofGzip }
+    let broker: String = "broker-\(cluster.nodes[0].id)"
+    let composeName: String = cluster.hasVolumeIdentity ? broker : "docker-compose"
+    let compose: String =
+      cluster.packing.shrunk < .composeFiles
+      ? "" : "\n    decode /etc/kafka-node/\(composeName).yml | diff - DIRECTORY/\(broker)/docker-compose.yml"
+    let settings: String = cluster.packing.shrunk < .otherFiles ? "" : "\n    decode /etc/kafka-node/node.env"
     return (encodings[0].isCompressed ? "\(ofGzip)\n\n" : "") + """
-      To fit EC2's limit, the user-data has [`support.sh`](support.sh) as one encoded line, without comments or indentation. This prints \
-      nothing if they match:
+      To fit EC2's limit, some files in the user-data are encoded. `decode` prints one, and `diff` prints nothing if it matches its readable \
+      copy. [`support.sh`](support.sh) has the boot steps, their safety checks and the systemd units.
 
-          diff <(sed -E 's/^ +//; /^(#|$)/d' DIRECTORY/support.sh) \\
-            <(sed -n '/^- path: .etc.kafka-node.support.sh$/{n;n;s/.* //p;}' \(file).yaml | base64 --decode | gunzip)
+          decode() { sed -n "\\|^- path: $1\\$|,/^  content/s/^  content: //p" \(file).yaml | base64 --decode | gunzip; }
+          decode /etc/kafka-node/support.sh | diff - <(sed -E 's/^ +//; /^(#|$)/d' DIRECTORY/support.sh)\(compose)\(settings)
       """
   }
 

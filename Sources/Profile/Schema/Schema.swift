@@ -188,7 +188,7 @@ package enum Schema {
       .choice(of: UserDataForm.self),
       example: "gzip",
       description: "the first [form of user-data](node.md#forms-of-user-data) to try",
-      ifOmitted: "the form of the running cluster, or else `text`"
+      ifOmitted: "the form of the running cluster, or else the form that earlier versions gave the profile"
     ),
     Key(
       "identity",

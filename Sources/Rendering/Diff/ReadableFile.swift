@@ -120,26 +120,15 @@ private func unpacked(_ bytes: [UInt8]) -> [UInt8] {
   return gunzipped(inner) ?? inner
 }
 
-/// Decodes the content of a `write_files` entry.
-///
-/// `encoding` is a value such as b64, base64, gz+b64 or gzip+base64 (see cloud-init's cc_write_files.py).
-private func decoded(_ content: String, encoding: String?) -> [UInt8] {
-  let bytes = Array(content.utf8)
-  // Remove spaces before decoding, because YAML turns the line breaks in a long unquoted value into spaces.
-  guard encoding?.bytewise.hasSuffix("64") == true, let inner = decodedBase64(bytes.filter { $0 != UInt8(ascii: " ") })
-  else { return bytes }
-  return gunzipped(inner) ?? inner
-}
-
 private func partsOfUserData(_ text: [UInt8]) -> [ReadablePart] {
   guard var document = tree(text)?.mapping else { return [ReadablePart(path: nil, text: text)] }
   var parts: [ReadablePart] = []
   let files = (document["write_files"]?.sequence ?? []).map { item -> YAMLNode in
-    guard var file = item.mapping, let path = file["path"]?.scalar, let content = file["content"]?.scalar else {
+    guard var file = item.mapping, let path = file["path"]?.scalar, let content = item.decodedContent else {
       return item
     }
     file["content"] = nil
-    parts.append(ReadablePart(path: path.text, text: decoded(content.text, encoding: file["encoding"]?.scalar?.text)))
+    parts.append(ReadablePart(path: path.text, text: content))
     return YAMLNode(.mapping(file))
   }
   if !files.isEmpty { document["write_files"] = YAMLNode(.sequence(files)) }

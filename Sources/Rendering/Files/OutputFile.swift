@@ -40,15 +40,15 @@ extension OutputFile {
 extension RenderedNodeGroup {
   /// The user-data file that Terraform reads: the compressed file if there is one, otherwise the YAML.
   fileprivate var terraformFile: Terraform.UserDataFile {
-    let name = form.isCompressed ? "user-data.\(form.fileExtension)" : "user-data.yaml"
-    return Terraform.UserDataFile(path: "\(nodeGroup.directoryName)/\(name)", isBase64: form == .gzipBase64)
+    let name = encoding.isCompressed ? "user-data.\(encoding.fileExtension)" : "user-data.yaml"
+    return Terraform.UserDataFile(path: "\(nodeGroup.directoryName)/\(name)", isBase64: encoding == .gzipBase64)
   }
 }
 
 extension Rendering {
   /// Lists the output files: the render manifest, the files of each launch template, then the cluster-wide files.
   func makeFiles() -> [OutputFile] {
-    let files = nodeGroups.flatMap(files) + scripts + awsFiles + metricsFiles + operatorFiles
+    let files = nodeGroups.flatMap(files) + scripts + awsFiles + metricsFiles + operatorFiles + gitAttributes
     let paths = files.map(\.path)
     return [.json(path: RenderManifest.path) { manifest(of: paths).document }] + files
   }
@@ -56,25 +56,38 @@ extension Rendering {
   private func files(of rendered: RenderedNodeGroup) -> [OutputFile] {
     let directory = rendered.nodeGroup.directoryName
     return [OutputFile("\(directory)/user-data.yaml") { rendered.document }]
-      + (rendered.form == .plain
+      + (rendered.encoding == .plain
         ? []
-        : [OutputFile("\(directory)/user-data.\(rendered.form.fileExtension)") { rendered.encoded(rendered.form) }])
+        : [
+          OutputFile("\(directory)/user-data.\(rendered.encoding.fileExtension)") {
+            rendered.encoded(rendered.encoding)
+          }
+        ])
       + rendered.nodes.map { node in OutputFile("broker-\(node.node.id)/docker-compose.yml") { node.composeFile } }
       + [.json(path: "\(directory)/launch-template.json") { rendered.template.data(userData: rendered.launchedBytes) }]
   }
 
   /// A readable copy of support.sh, and the bundle that nodes download at boot.
   private var scripts: [OutputFile] {
-    [OutputFile(UserDataBuilder.supportName) { Array(builder.supportSource.utf8) }]
-      + (builder.bundle.map { bundle in [OutputFile(NodeBundle.path) { Array(bundle.text.utf8) }] } ?? [])
+    [OutputFile(UserDataBuilder.supportName) { Array(userData.builder.supportSource.utf8) }]
+      + (userData.builder.bundle.map { bundle in [OutputFile(NodeBundle.path) { Array(bundle.text.utf8) }] } ?? [])
   }
+
+  private var gitAttributes: [OutputFile] {
+    let text: String =
+      "# CRLF would break the scripts, and can push the user-data over EC2's size limit.\n* text=auto eol=lf\n"
+    return hasOwnGitAttributes ? [] : [OutputFile(".gitattributes") { Array(text.utf8) }]
+  }
+
+  /// The large files that a draft need not commit.
+  package static let optionalPathsOfDraft: [String] = [ClusterScript.path, "index.html"]
 
   /// Input files for the AWS CLI, Terraform and CloudFormation.
   private var awsFiles: [OutputFile] {
     var files: [OutputFile] = []
     if cluster.isSecured { files.append(OutputFile("acls") { Array(cluster.aclsFile.utf8) }) }
     if !cluster.topics.isEmpty { files.append(OutputFile(Topic.fileName) { Array(cluster.topicsFile.utf8) }) }
-    if cluster.delivers(.autoscaling) { files += AutoScaling.files(of: stack).map(OutputFile.json) }
+    if cluster.delivers(.autoscaling) { files += AutoScaling.files(of: userData.stack).map(OutputFile.json) }
     files.append(.json(path: OperatorPolicy.path) { operatorPolicy.document })
     files.append(.json(path: DeveloperPolicy.path) { DeveloperPolicy.document(of: cluster) })
     // Skip the nodes' IAM policy files if only Terraform or CloudFormation creates the roles. Their own files contain the policies.
@@ -90,7 +103,7 @@ extension Rendering {
       // Copy the user-data into the Terraform directory, because a Terraform run may only have access to that directory.
       files += nodeGroups.map { nodeGroup in
         OutputFile("\(Terraform.directory)/\(nodeGroup.terraformFile.path)") {
-          nodeGroup.form.isCompressed ? nodeGroup.encoded(nodeGroup.form) : nodeGroup.document
+          nodeGroup.encoding.isCompressed ? nodeGroup.encoded(nodeGroup.encoding) : nodeGroup.document
         }
       }
       files += terraform.files.map(OutputFile.json)
@@ -99,8 +112,8 @@ extension Rendering {
       // volumes and the CA's KMS key.
       files.append(.json(path: Terraform.File.root.path) { rest })
     }
-    if cluster.delivers(.cloudformation) {
-      files.append(OutputFile(CloudFormation.path) { templateFile.bytes })
+    if let template: TemplateFile = userData.template {
+      files.append(OutputFile(CloudFormation.path) { template.bytes })
     }
     return files
   }
@@ -141,11 +154,8 @@ extension Rendering {
     return ClusterScript.bytes(of: cluster, stage: rollout.order.stage, history: history, program: program)
   }
 
-  /// The AWS resources that the cluster needs.
-  fileprivate var stack: Stack { templateFile.stack }
-
   fileprivate var terraform: Terraform {
-    Terraform(of: stack, userData: nodeGroups.map(\.terraformFile))
+    Terraform(of: userData.stack, userData: nodeGroups.map(\.terraformFile))
   }
 
   /// Reports conflicts between the generated Terraform module and a user's own file in the same directory.
@@ -172,12 +182,12 @@ extension Rendering {
   /// The HTML page from which users copy user-data into the EC2 console.
   fileprivate func page(_ picture: TopologyDiagram, readme: String) -> [UInt8] {
     let pasted = nodeGroups.map { rendered in
-      let hasText = rendered.form != .gzip && nodeGroups.count <= Self.maxEmbeddedBytes
+      let hasText = rendered.encoding != .gzip && nodeGroups.count <= Self.maxEmbeddedBytes
       return HTMLPage.UserDataFile(
-        path: "\(rendered.nodeGroup.directoryName)/user-data.\(rendered.form.fileExtension)",
-        text: hasText ? String(decoding: rendered.encoded(rendered.form), as: UTF8.self) : nil,
+        path: "\(rendered.nodeGroup.directoryName)/user-data.\(rendered.encoding.fileExtension)",
+        text: hasText ? String(decoding: rendered.encoded(rendered.encoding), as: UTF8.self) : nil,
         size: rendered.launchedBytes.count,
-        isBase64: rendered.form == .base64 || rendered.form == .gzipBase64
+        isBase64: rendered.encoding == .base64 || rendered.encoding == .gzipBase64
       )
     }
     return HTMLPage(of: cluster, picture: picture, pasted: pasted, limit: UserData.limit, readme: readme).bytes
@@ -194,7 +204,7 @@ extension Rendering {
       of: cluster,
       // Use only the last two components of the path, so that the README is the same wherever the program runs.
       in: directory.bytewise.split(separator: "/").suffix(2).joined(separator: "/"),
-      encodings: nodeGroups.flatMap { nodeGroup in nodeGroup.nodes.map { _ in nodeGroup.form } },
+      encodings: nodeGroups.flatMap { nodeGroup in nodeGroup.nodes.map { _ in nodeGroup.encoding } },
       otherPorts: otherPorts,
       upstream: upstream.map(Self.fileName),
       policy: operatorPolicy

@@ -5,7 +5,7 @@ import Delivery
 package import Diagnostics
 import Text
 
-/// Diagnostics about the form of the user-data: plain, gzip, or gzip with a bundle.
+/// Diagnostics about the form of the user-data: text, gzip, or gzip with a bundle.
 extension Rendering {
   func reportBundle(into diagnostics: inout DiagnosticCollector) {
     let what = cluster.waitsForBundle ? "part of their configuration" : "the dashboard and alerts"
@@ -20,28 +20,25 @@ extension Rendering {
     )
   }
 
-  func reportOmittedCode(into diagnostics: inout DiagnosticCollector) {
-    let omitted: [String] = cluster.omittedCode
-    if omitted.isEmpty { return }
-    let isLimitedByTemplate: Bool = templateFile.userData.isLimitedByTemplate
-    let limit: String = isLimitedByTemplate ? "CloudFormation's limit for a template without S3" : "EC2's size limit"
-    let form: String = cluster.waitsForBundle ? "bundle" : cluster.userDataFormat.isCompressed ? "gzip" : "text"
-    let remedy: String =
-      if isLimitedByTemplate {
-        "set `user_data_form: \(form)`; `cluster.sh launch` then uploads the template to S3"
-      } else if cluster.waitsForBundle {
-        "shorten `cloud_config` or the files of your own services"
-      } else if cluster.userDataFormat.isCompressed {
-        "set `user_data_form: bundle`; the nodes then download code from Parameter Store"
-      } else {
-        "set `user_data_form: gzip`; if you paste the user-data, you then paste user-data.gz.base64"
-      }
-    diagnostics.warning(
-      .codeOmitted,
-      "to fit \(limit), the user-data leaves out \(formattedList(omitted))",
-      at: cluster.location,
-      help: remedy
-    )
+  /// Reports what the size limits mean for anyone who reads or deploys the files.
+  package func reportPacking(into diagnostics: inout DiagnosticCollector) {
+    if cluster.packing.shrunk == .composeFiles {
+      diagnostics.note(
+        .composeFileEncoded,
+        "to fit EC2's size limit as text, the user-data of `\(cluster.name)` has the compose file encoded",
+        at: nil,
+        help: "`user_data_form: gzip` keeps everything in user-data.yaml readable; you then paste user-data.gz.base64"
+      )
+    }
+    if userData.needsBucket {
+      diagnostics.note(
+        .bucketNeeded,
+        "\(directory)/\(CloudFormation.path) exceeds \(CloudFormation.Template.inlineLimit) bytes, so CloudFormation must read it from S3",
+        at: nil,
+        help:
+          "`cluster.sh launch` uploads it. To deploy it yourself, add `--s3-bucket BUCKET` to `aws cloudformation deploy`"
+      )
+    }
   }
 
   /// Reports that the user-data has another form than the files in the output directory.
@@ -56,7 +53,7 @@ extension Rendering {
       groupDirectory in
       Encoding.allCases.last { exists("\(groupDirectory)/user-data.\($0.fileExtension)") } ?? .plain
     }
-    let (encoding, hadBundle, hasBundle) = (nodeGroups[0].form, exists(NodeBundle.path), cluster.bundle != nil)
+    let (encoding, hadBundle, hasBundle) = (nodeGroups[0].encoding, exists(NodeBundle.path), cluster.bundle != nil)
     guard let before = old.first(where: { $0 != encoding }) ?? (hadBundle == hasBundle ? nil : old.first) else {
       return
     }

@@ -8,47 +8,32 @@ struct TemplateFile {
   /// With more launch templates, the template needs S3 whatever the encoding.
   static let maxInlineNodeGroups: Int = 16
 
-  let userData: UserDataPacker
-  let carryover: Carryover
+  let content: CloudFormation.Template
+  let bytes: [UInt8]
 
-  /// The AWS resources that the cluster needs.
-  var stack: Stack {
-    Stack(
-      of: userData.cluster,
-      templates: userData.nodeGroups.map(\.template),
-      bundle: userData.builder.bundle,
-      carryover: carryover
-    )
-  }
-
-  /// The contents of the file.
+  /// Embeds the user-data as plain text if the size limits of EC2 and CloudFormation allow that.
   ///
-  /// The user-data is embedded as plain text if the size limits of EC2 and CloudFormation allow that. Otherwise it is
-  /// compressed, and a readable copy or a summary is added to the template's metadata if there is space.
-  var bytes: [UInt8] {
-    if let measured: [UInt8] = userData.template { return measured }
-    let nodeGroups: [RenderedNodeGroup] = userData.nodeGroups
+  /// Otherwise it is compressed, and a readable copy or a summary is added to the template's metadata if there is space.
+  init(of userData: PackedUserData) {
+    let (stack, nodeGroups): (Stack, [RenderedNodeGroup]) = (userData.stack, userData.nodeGroups)
     let limit: Int = CloudFormation.Template.inlineLimit
-    if nodeGroups.count > Self.maxInlineNodeGroups { return template(asGzip: true).bytes() }
-    if !nodeGroups.contains(where: \.form.isCompressed) {
-      let text: [UInt8] = template(asGzip: false).bytes()
-      if text.count <= limit { return text }
+    let mayFit: Bool = nodeGroups.count <= Self.maxInlineNodeGroups
+    if mayFit && !nodeGroups[0].encoding.isCompressed {
+      let text: CloudFormation.Template = .init(of: stack, userData: nodeGroups.map(\.document), asGzip: false)
+      let bytes: [UInt8] = text.bytes()
+      if bytes.count <= limit {
+        (content, self.bytes) = (text, bytes)
+        return
+      }
     }
+    let documents: [[UInt8]] = userData.documentsForGzip
     let nodes: [RenderedNode] = nodeGroups.flatMap(\.nodes)
     let readings: [CloudFormation.ReadableUserData] = [
-      .document(userData.builder.documentForGzip(of: nodeGroups[0].userData)),
+      .document(documents[0]),
       .summary(steps: UserData.steps(of: nodes, in: userData.cluster), composeFile: nodes[0].composeFile),
     ]
-    let template: CloudFormation.Template = template(asGzip: true)
-    return readings.lazy.map(template.bytes).first { $0.count <= limit } ?? template.bytes()
-  }
-
-  /// The template, with the user-data as text or as gzip.
-  func template(asGzip: Bool) -> CloudFormation.Template {
-    CloudFormation.Template(
-      of: stack,
-      userData: userData.nodeGroups.map { asGzip ? userData.builder.documentForGzip(of: $0.userData) : $0.document },
-      asGzip: asGzip
-    )
+    let compressed: CloudFormation.Template = .init(of: stack, userData: documents, asGzip: true)
+    content = compressed
+    bytes = (mayFit ? readings : []).lazy.map(compressed.bytes).first { $0.count <= limit } ?? compressed.bytes()
   }
 }

@@ -1,3 +1,4 @@
+import Bootstrap
 package import Catalog
 package import Cluster
 import Delivery
@@ -125,6 +126,16 @@ package struct Lineage: Sendable {
     let lines = AcceptedHashes.lines(ofUserData: document).enumerated().filter { index, line in
       index == 1 || line.isUpdatable || line.text.utf8.drop { $0 == UInt8(ascii: " ") }.starts(with: "BUNDLE=".utf8)
     }
-    return AcceptedHashes.hash(of: Array(lines.map { "\($1.text)\n" }.joined().utf8))
+    return AcceptedHashes.hash(of: Array(lines.map { plainText(of: $1.text) }.joined().utf8))
+  }
+
+  /// A line of user-data as it would be if no file were encoded, like `decode_files` in rendered.sh.
+  private static func plainText(of line: Substring) -> String {
+    if line == "  encoding: gz+b64" { return "" }
+    guard let encoded: Substring = line.removingPrefix("  content: "),
+      let content: [UInt8] = decodedBase64(Array(encoded.utf8)).flatMap(gunzipped)
+    else { return "\(line)\n" }
+    let lines: [ArraySlice<UInt8>] = content.last == UInt8(ascii: "\n") ? content.lines.dropLast() : content.lines
+    return "  content: |\n" + lines.map { $0.isEmpty ? "\n" : "    \(String(decoding: $0, as: UTF8.self))\n" }.joined()
   }
 }

@@ -17,7 +17,7 @@ enum CheckCommand {
       If `DIR/CLUSTER/` contains earlier output, `check` compares it with the profile. It lists all steps of an upgrade \
       with the cluster's position, and rejects changes that would destroy the cluster.
       """,
-    options: [.output, .upstream, .set, .allowZoneChange, .json]
+    options: [.output, .upstream, .set, .allowZoneChange, .strict, .json]
   )
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
@@ -43,6 +43,7 @@ enum CheckCommand {
     }
     let status = run.finish()
     if status == .success { try printOutput("\(formattedList(renderings.map(\.cluster.name))): no errors\n") }
+    if status == .failure && !run.hasErrors { writeErrors("kafka-cloud-init: failed because of warnings (--strict)\n") }
     return status
   }
 

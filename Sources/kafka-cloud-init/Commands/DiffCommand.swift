@@ -24,7 +24,12 @@ enum DiffCommand {
     var text = ""
     var isSame = true
     for rendering in renderings {
-      let files = try run.changes(of: rendering)
+      var files: [FileChange] = try run.changes(of: rendering)
+      if invocation.has(.check) && rendering.replacesDraft {
+        files.removeAll {
+          if case .new = $0.content { Rendering.optionalPathsOfDraft.contains($0.path) } else { false }
+        }
+      }
       if !files.isEmpty { isSame = false }
       let plan = run.plan(of: files, rendering)
       if invocation.has(.json) {

@@ -77,10 +77,11 @@ enum InitCommand {
     }
     let answered = questions.profile(of: cluster)
     if questions.isUnanswered { return refuseUnanswered(color) }
-    guard let profile = answered else {
+    guard var profile = answered else {
       report(questions.diagnostics, color: color)
       return .usage
     }
+    profile.userDataForm = form(of: profile)
     let bytes = profile.yamlBytes
     var found = DiagnosticCollector()
     let resolved = Pipeline(profiles: [Pipeline.Document(Source(name: path, bytes: bytes))]).clusters(into: &found)
@@ -106,6 +107,21 @@ enum InitCommand {
         + later.map { "  then: ./output/\(cluster)/cluster.sh \($0)\n" }.joined()
     )
     return .success
+  }
+
+  /// The bytes that a new stack or module keeps free for later edits.
+  private static let minFreeSpace: Int = 2_000
+
+  /// The form of user-data for a new profile; nil if the profile has errors.
+  private static func form(of profile: NewProfile) -> UserDataForm? {
+    var profile: NewProfile = profile
+    // The steps for pasting depend on the form, so it stays the one that a profile gets without the key.
+    let isPasted: Bool = profile.delivery.isEmpty || !profile.delivery.allSatisfy(\.tracksResources)
+    if !isPasted { profile.userDataForm = .gzip }
+    var ignored: DiagnosticCollector = DiagnosticCollector()
+    let pipeline: Pipeline = Pipeline(profiles: [Pipeline.Document(Source(name: "", bytes: profile.yamlBytes))])
+    guard let rendering: Rendering = pipeline.renderings(by: Version.number, into: &ignored)?.first else { return nil }
+    return isPasted || rendering.freeSpace >= minFreeSpace ? rendering.cluster.packing.form : .bundle
   }
 }
 

@@ -70,6 +70,7 @@ enum RenderCommand {
       summary += line(rendering, directory: place, isUnchanged: changes.isEmpty)
       if !changes.isEmpty { summary += plan.text(color: color, hasHeading: false) }
       plans.append(plan)
+      if !changes.isEmpty { rendering.reportPacking(into: &run.diagnostics) }
       if kind(at: "\(place)/\(RenderManifest.path)") == nil { run.diagnostics.addDeliveryNotes(for: rendering.cluster) }
       // Deleting a service's line can leave everything as it is.
       if plan.isNewCluster { rendering.cluster.reportImpliedServices(into: &run.diagnostics) }
@@ -101,7 +102,7 @@ enum RenderCommand {
     let cluster: Cluster = rendering.cluster
     let first: RenderedNodeGroup = rendering.nodeGroups[0]
     let file: String =
-      "\(directory)/\(first.nodeGroup.directoryName)/user-data.\(first.form.fileExtension)"
+      "\(directory)/\(first.nodeGroup.directoryName)/user-data.\(first.encoding.fileExtension)"
       + (rendering.nodeGroups.count > 1 ? " (one for each broker)" : "")
     // The plan has the steps for a running cluster.
     if !rendering.rollout.changes.isEmpty { return "the user-data is \(file)" }
@@ -118,7 +119,7 @@ enum RenderCommand {
     guard let (cluster, nodeGroup, _) = run.renderedNode(for: .paste) else { return run.finish() }
     run.diagnostics.addDeliveryNotes(for: cluster)
     let requested: Encoding? = invocation.value(of: .encoding)
-    let encoding = requested ?? nodeGroup.form
+    let encoding = requested ?? nodeGroup.encoding
     let excess = "the user-data is \(nodeGroup.document.count) bytes, and EC2's limit is \(UserData.limit)"
     if requested == nil && encoding.isCompressed {
       run.diagnostics.note(

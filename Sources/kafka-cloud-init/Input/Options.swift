@@ -51,6 +51,8 @@ extension Option {
 
   static let stdout = Option("stdout", "Print the user-data of one node instead of writing files")
 
+  static let strict: Option = Option("strict", "Fail on warnings too")
+
   static let svg = Option("svg", "Print a diagram of the cluster (SVG)")
 
   static let upstream = Option(

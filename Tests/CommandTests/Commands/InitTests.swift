@@ -48,6 +48,8 @@ import Testing
           # log.retention.hours: 168
         # The launch sets up daily snapshots of the data volumes; `plan` shows the cost.
         backup: {days: 7}
+        # You paste user-data.yaml. `gzip` has more space, and leaves every file in user-data.yaml readable.
+        user_data_form: text
         # Brokers create no topics on their own. List yours here; see docs/use.md.
         # topics:
         #   events: {partitions: 6, config: {retention.ms: 86400000}}
@@ -128,10 +130,10 @@ import Testing
     ["--address", "10.0.1.11,10.0.1.12,10.0.1.13", "--zones", "us-east-1a"],
     ["--instance-type", "m6i.xlarge", "--volume-size", "500", "--key-name", "ops", "--administrators", "10.1.0.0/16"],
   ])
-  func `the profile renders unchanged, and has at most 25 lines without comments`(_ options: [String]) throws {
+  func `the profile renders unchanged, and has at most 26 lines without comments`(_ options: [String]) throws {
     let written = try scratch.run(["init", "new"] + options)
     #expect(written.status == 0, "\(written.errors)")
-    #expect(try scratch.read("profiles/new.yaml").split(separator: "\n").filter { !$0.contains("# ") }.count <= 25)
+    #expect(try scratch.read("profiles/new.yaml").split(separator: "\n").filter { !$0.contains("# ") }.count <= 26)
     let rendered = try scratch.run(["render", "new"])
     #expect(rendered.status == 0, "\(rendered.errors)")
   }
@@ -151,7 +153,7 @@ import Testing
   func `a secured cluster renders in every output format`(_ form: String, _ brokers: Int) throws {
     let options = Self.groups + ["--delivery", form, "--brokers", "\(brokers)", "--secure"]
     #expect(try scratch.run(["init", "new"] + options).status == 0)
-    #expect(try scratch.read("profiles/new.yaml").split(separator: "\n").filter { !$0.contains("# ") }.count <= 25)
+    #expect(try scratch.read("profiles/new.yaml").split(separator: "\n").filter { !$0.contains("# ") }.count <= 26)
     let rendered = try scratch.run(["render", "new"])
     #expect(rendered.status == 0, "\(rendered.errors)")
     let next = form == "launch-template" ? "paste output/new/" : "./output/new/cluster.sh launch; "

@@ -363,7 +363,7 @@ write_files:
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
 
-    # These commands stay plain text for as long as anything does.
+    # The steps `disk`, `mount`, `directories` and `checkout` run these commands after their checks.
     make_file_system() {
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
     }

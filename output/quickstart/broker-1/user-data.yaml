@@ -69,170 +69,29 @@ write_files:
     COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
     DIRECTORY='cp-all-in-one-community'
     INSTANCE_METADATA='LOCAL_IPV4=local-ipv4'
-- path: /etc/systemd/system/kafka-node.service
-  content: |
-    [Unit]
-    After=docker.service
-    Wants=kafka-node-boot.service
-    [Service]
-    RemainAfterExit=yes
-    ExecStop=-/usr/sbin/kafka-node stop_containers
-    TimeoutStopSec=10min
-    [Install]
-    WantedBy=multi-user.target
-- path: /etc/systemd/system/kafka-node-boot.service
-  content: |
-    [Unit]
-    After=kafka-node.service
-    PartOf=kafka-node.service
-    [Service]
-    ExecStart=/usr/sbin/kafka-node service
-    RemainAfterExit=yes
-    Restart=on-failure
-    StandardOutput=journal+console
-    EnvironmentFile=-/etc/environment
-- path: /etc/systemd/system/docker.service.d/kafka-node.conf
-  content: |
-    [Unit]
-    RequiresMountsFor=/data
-    [Service]
-    ExecStartPre=/usr/sbin/kafka-node check_volume
-- path: /etc/docker/daemon.json
-  content: |
-    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
-- path: /etc/systemd/system/kafka-room.service
-  content: |
-    [Unit]
-    After=docker.service
-    [Service]
-    ExecStart=/usr/sbin/kafka-node watch_volume
-    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
-    TimeoutStopSec=10min
-    Restart=always
-    StandardOutput=journal+console
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
     #!/bin/bash
-    # Runs the STEPS of node.env at boot.
     set -euo pipefail
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
-
-    # These commands stay plain text for as long as anything does.
     make_file_system() {
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
     }
-
     add_to_fstab() {
       local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
       grep -qxF "$line" /etc/fstab || replace_fstab "$line"
     }
-
     set_owner() {
       chown -R "$OWNER" "$1"
     }
-
     check_out_commit() {
       timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
     }
-
-    # Formats the data volume if it is unused.
-    step_disk() {
-      local disk
-      disk=$(find_by_uuid)
-      if [ -z "$disk" ]; then
-        check_disks_readable
-        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
-        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
-        format_disk "$disk"
-      elif was_mkfs_interrupted "$disk"; then
-        format_disk "$disk"
-      fi
-      rm -f "$MKFS_MARKER"
-      sync
-    }
-
-    # An unused EBS sector is all zeros, or random if encrypted.
-    is_unused() {
-      local count
-      count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable."
-      [ "$count" = 0 ]
-    }
-
-    # od prints each sector as one line of 8-byte words. Random sectors have no word of zeros, and no 8 words of ASCII in a row.
-    list_used_sectors() {
-      local all_zeros='^[ 0]*$' zero_word=' 0{16}' ascii_word=' ([0-7].){8}'
-      od -An -v -tx8 -w512 | sed -En "/$all_zeros/d; /$zero_word|($ascii_word){8}/p"
-    }
-
-    format_disk() {
-      start_mkfs "$1"
-      # Random bytes can look like a signature.
-      wipefs -a "$1"
-      make_file_system "$1"
-      udevadm trigger --settle --name-match="$1"
-    }
-
-    # Mounts the data volume.
-    step_mount() {
-      check_file_system
-      mountpoint -q "$MOUNT" || lock_mount_point
-      add_to_fstab
-      mountpoint -q "$MOUNT" || mount "$MOUNT"
-      is_volume_mounted || fail "another disk is mounted at $MOUNT. Unmount it."
-    }
-
-    # replace_fstab LINE: replaces the entry for the mount point in one rename, and keeps the original file.
-    replace_fstab() {
-      [ -e /etc/fstab.orig ] || cp /etc/fstab /etc/fstab.orig
-      awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > /etc/fstab.new
-      echo "$1" >> /etc/fstab.new
-      sync
-      mv /etc/fstab.new /etc/fstab
-      systemctl daemon-reload
-    }
-
-    # Creates the data directories.
-    step_directories() {
-      local name
-      for name in $DATA_DIRECTORIES; do
-        mkdir -p "$MOUNT/$name"
-        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || set_owner "$MOUNT/$name"
-      done
-    }
-
-    # Starts the broker, unless that could lose records.
-    step_start() {
-      has_free_space || fail "$FULL_MESSAGE"
-      start_docker
-      compose_up $BROKER_SERVICES
-    }
-
-    # Checks out cp-all-in-one and installs our compose file.
-    step_checkout() {
-      local repo=/opt/kafka-node
-      if [ ! -e $repo ]; then
-        rm -rf $repo.new
-        git init -q $repo.new
-        cd $repo.new || exit
-        check_out_commit || fail "git fetch failed."
-        sync
-        mv $repo.new $repo
-      fi
-      cd "$repo/$DIRECTORY" || exit
-      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
-      # Compose then uses the original here too, with the same project and variables.
-      if [ ! "$COMPOSE_FILE" -ef docker-compose.yml ]; then
-        write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
-      fi
-    }
-
     main "$@"
 - path: /etc/kafka-node/support.sh
   encoding: gz+b64
-  content: H4sIAAAAAAACA507a1fbxrbf/Ssmqho/gizbCSSQOC0F55YbAiwgXWctIF7CGoOKLKkamUeNz28/+zEjjQVJz70fGqx57Nnv10xVEeTFeHYzVa22WDRu03g+k2Ml8yiIheP2HfER/nz5/Olk/GX7+PPo2BGPj6LI57KhHpJJY9mw5oa+LCb+TTC9CbwkDaU/TfNZUBRRctW4CxQdM46SQub5PCtkSEfG6QSO4hMb/Gfotp4i0saDc1nM86RxlctMeH+pe5jhJU4dy5cvxRmMtXIZhONrec/E9Acbot92xFD0+uICsDfThEoaCm87EV5x3xfen7Bj4AjvAP6+dng7Ui68UDRFE/ZOoyQcXz6M5/PIJiWM1I1q0L9AyGV8EwHYifBDeesn8zgG+OLr173doeMu/jjc//plNMZP4Fgil3BgKmBlNJFE8JlwfwFsB+ICv+R9VDSiqWi13NbdRHh34sOHD4AaHQYc+gjEtd+L4lomjWkQAeOUvJW5QUpcB7cSZiMlLvP0RuZNRZh0xa4sgsk1bhSTNHsQQRICry/TtNgSbitWQAXQnaTiYPvLaO1kdLy3vS/4WGDKfZBfqbYDDGnIyXVaImTxKAlmssYjJATZH0cJAJewa7E7+mNvZ+Sr0L+/DZeOpkQLHaCDPtFWESWan7cz2Un670WYIjiSOHOPTtSYOCTxEv5PtBVYfaEPsJB2rNNCEIj+FH2gxQJMpODhIgq9SZGDUC9LFUHGg8D7vcEb+LwGEvHz9aBSn/MeqNCjmMwL/PSFNxWvVw9QdWb9kPRnSGbsY8WLgZ2/NJZi8LFSw1Vb5+MqOWsRa5LY3lLRhD1nPW8z8KYXHTSBybWc3IxJ2mOUZXAZ18WsGG00ktIoyoMy1ijh7YnB+ubaoDdor1DKimTE+4KgDFeMmohF5vY3tME4Lq7SErcMzPc9W+hsHy6fpMQ8MfiT8s+CB3FZtxXmWFccyyyIcoF4st1ERdcpNUY7FRXMsnhFjkpOijQHePB5o/809CB5CvgG6QjPu5KF+vuJ1+N9sLJlIPlAeLvdCEMRTYckq0s17G98BiOeJ8VwvT8QqgiKuRqic7FAPd2hbqIMQWvkPLHxpt3+zm6UEK1DEb3pbW6Id/3NATgKJf8SPVFB8QWgAGBsuOCh2qy0z+PguLTU0TT0v0cBszpSY63HM1yuYwr9zlIINRAlMDIcfj04rWICOqUZzoGio2aUK9pPtca45YtS26dRDFbzoAo5o8NAMQ3A8iTLzvDUFwIM8bnJFV1E74vABQMXQSF4C/htJXCNDFH50C2zvi1Rs26Y9DHRy+TfhKCeXlYe2TgTHuoTGB5EOJtcCivaFPisSZqAB0sUoaJEmlBUyOFMssqu+JJSEJEzwGFyDeE9F6+iijqTHiwbx18Phn4+T6yMoHFyun06Ohm6MOcDkZlqIDVjwD+KxyhTIoBSC+bCpABnCns9VjiF+YpggIDTrCHv5URsfhQEEQ5LZN4lw0Kx0BYvEZsmksyEl0+Fy1g0ZKxkgxdtIjuLPMhEE4Os6DfF6ej4S4MQEwB3TNiS4qpYgjt83cMjTCYivqVZEaUJmLmG7pO2pPNCn827NnuWnyDS02RiiDb0qiLNRMU0D9d9n1BDgL2/YhICeAKrxoeSPPRd5rftuODbmGGv0i6zHd0BLUGHfXI6OjohNnVFPR3Ef7oyuUXGgeFmMgkhNcQcDnY7bCjmfDNquMen99HgS06bjaByl+Bzb+pB2+Vd7Cb0aUQW2NP4Ls1DgED46vSOEFggaghFsxEGzQAuei+WDK9U1ioZbeJYk4CSBsByXmswrh++ODw63Ts82N4fExrekhGxxLAihaCQQ3YDAlJo4Dqa6LA6jVOgF5xM4VwtxUGtQYZ/NNPIMNizdzAGpTqABP5Bop/qaX4MPr7sY9IiDTxQuCvHhqgprgBW2RNhCBGF0yHIoGwYAFUBFU3lf6v0Y0v4frOtlcMSct9WAjk0M1a6SROQqdKZjoUOnAU5MKqT29cetFxmp3ZxpIpn1f57yk2cJj4b7rMq1lJKHNxyWx/q69p2uiDvsxQU7ffDLyPwl+hod0e/7W0fjD8dHx6cjg52MfZR2RRMigic7/7OeHt/f7iD5BG+fJrNSbcDbHg5wAwcqNZEoan96jTYwcGU0USaPoPQiFzCEAib3YFwOuLighUY4kERxLEOr8VDJgmUeGknlGwWEoKhXhfKSRzkUnifTClpL55BlOGThTvCKAxFmR2PQFs5/7qLimuh5mEKAUcjArnjTLzt9cgbNiaBksJd9L0lSIm8aluUvlW8f49lJVdUtWBDc+Bs2+Ryx+QraQjdBgxep3dj/kBjHaB9wnSRpnGbHBX+wplftwY8NUlnWQrIQG5PuQLnJqjtCF+HVpkrMxKA1l3PizC9S2DoLigm13pPmxkMMDttAdoYG6/Ig1IFWHyXEyYTeSEqGbDmj4kxK1brzFVwBUpiRQhkzCOi9KjpPfO8P1WaXDxqkh6JVkrWu93uo7sgW/B94T8uWdVIrTbeaJ/yQpR+rsmOVAtBNW2Tpqj2Dg0Ww5rbp5Dm6Jj2rjLxFd0GD6lJ6zsl+4EbpRB/HE8bNWHoI05gNAOuccgPdP27hmk+Kl+dW3igLTA68+6a8jdOEMhRkDfFTGUlJzRJkvYA5H64zLAdUBSqBvyHThSZX0QzCfmEWO9pXHiHF2SRB1W+Aq8I6R1FeIWpjIccl7lwfzs8PD05Pd4+WikAxWMDfbA3SkTT9z6K0fHx4bEfvhfK73bOWxF4yhYWexeggN2Of973MyxaFfoqLynLfuPqAFFHOxH4WbqRxW/Hh59Hx+O93S1OpUu3Qvk9GGMoc6gdsziaBCZ/D+4gbfvUPC+w0eIfgfZE6PMhQOBkHL961dA7FByj4FfRctfXkGFrwllzIIhA+IQkspxV80vgScvdWBMb7ZWFU9Fy34gX/xb+PpRtMt8SRLSPMjJQPghzXFvEwdUVBFFAYdkA34z5AoDQo22R5Vh16E/gQjqFf9BjOSIzdCiBXpEo9yrKHbHEkhq0MJqwFjwvdV7wD4ImR78kCJZCFcXDsNkE3v01j3IJLnAC+qNjWUHel0ok+N0vIxnu8Qq0RHcBicIOhKTtPcgVPN4tyIK9SLiwUJfKS/Cc2PJo0hwkfDh/tH36OxR3+McR/7v9x/aYAp7jlr8dwrqJmzX6lGbhKWOOfDW7htouUp4OipqYZY06dow1OFWQ2WUiIMokEHd1gtR1ymLvr3maz2c/kMZMFkEYFIHHK/9BLKFUkzy6hJBYCh70oWaWAtW/2XAPPokhlKOslg4oWpLegUK7LZjAOhoyUbPmUxrH6R2uAgHiMs9a9lH013sQKxdaOR10fTnsANx0yNf0Q44TCCYEtRHYpK0bS0BNYBiFzCupsjQJcQ8yhf0vNpMtvrPWUVsqi+dgEWroz1Xu07gfR5c+L/YnceTpFShfFu6duJ11Z8H9eBagu6ZuQO/Nu/W3G1YP2uiCTKh3g6XinagU+4X+LUxk1o5SK3dVy5jTEVl0uEbOsxIAVBgFpj07h1+ODk9G470v2/8DOotOrd0wizBCI4gtTZmnz3WqE/RSqMF4qa7k9ULiW81AzYm/bX8eQQEAVWudKm9qIfZpb1/bUgV2POcUwdDVX59xom8gzDNsRXpehio4i5RC9+WBVkey4EENEH+PoxkkEOykqgO4TudgTz9zWTLNmLO2sOet0vRnNHGZQgtH0kgo39y+Sy0LgFQWzaxhsyCHDVYl1MUF2rFh42NRljie1QIsUwcZ25UTQ3u6DPEr0vnkulrDorvLo0ICT2bzomyA6s4IYO9FnLUZnQWbpwqlv9o++dVundSTQ5PeEXsqpQfvxx+e5is1sHBzhuIzBHBFtcJrPaM5TQkSev1BT7vwEhcgsJ4uEc21QVbbGdLrfvq6v6/vYZ71vLSVjxlneQopofq+Izb6iZvMsat7LT3IopAKNvhL9Voro+L8z+A2aFt3BD7u9F1YReWWfxvk5IzIo/vozR3QhKnpaekWBo8bnurKUnOaMeLU9CYiYwHoTmVuwFguhD0YH/IsMqsqiKp60C4diDimomR26KnraEYxzLqB0lJe7YZqZDEVn+ZSjlUWTKzop0U1OjlBV8aCpQoLrGdsIpvF33keD6+LItvy/f7GZnew/qar//ox2LkqwD5uMGfAf8GLTuZ4M6KmM7FOHgH4fv8gmp2m8P4ljr6eCu930fyXF9wpT04GVSyl/V5RxBBCgexQbYmNXlO4AM6HbNen+XbjB+B/F8734IKU6C+6SASIsyRcny47Hq1urOGFMBBMEWNFQe409bscAKEoARbflN6RhVKWzyLICuzuG/PLbtDJAonT6GqOlXJQGl59pzZV/hOKKyi28D61ez8Fk8GbKE7dqM2r4QbzEFbxjm6Utivtrdo0VqDTuIHT/QvCAZArG9XQw1SY2pvYjufjsR6EbgE4AO+vFOXMNtJPsGw8Q1OI26yTyoNKzJ/b9eNNiBa79RerGE1m2fd5qLnzMJ+NS3DRdDqHglCZY58lnE3H2kfCf8B8EFDzQI3BUxTDheY25DFrwSz4O03iKJnfd/HiYxxNoRgCTxXFGESGvWVJkg6fpF0KY2qh6ukVdwLZXXWtUnc+C9SN6L192zCRSzf+wEvSRmprjXaOR6fc2NLdTOF8o+Rk2HXKXiJeQHOtZ5Ikus30oDxijwqxyAcWJTL28yAJ05mPjgnU7mPVkSMfR0WVGXnajC2tDU7k2Io1RLNZhlr4tKsaeV9oBizsHOhnv7P0qd+MK9AdBeUVjc0kCuyasj6XhC/MN+7EbiWqjacMzlpPKuaurDbEdhN55zRmt/an3XnVEn3Gz9L14m0Qz6UABZEKizaKaziOEts7gFTnYGcEvvt0e3f7dJtkRzuAzicuHDMg3PtTZ7gEAgnmq6Ee/PnnYWc5dGmz4zbPkyYLqeK849KOUgejUCZQyT5wOWbTYFZAlh1NeZ7bKXaHw0TiVgsU7/Bg90R8HIrNXu3lgnX1+r2ao4v9haPR6Pjk1Q7GTNgOEg4gHfwzBeQfsPi2Khe85c26S3SQHGLLiKrP4a4sd2/WTTTWVse9q5rZKbYhsOgMXCjYABjuTNklNmnZPyaiVg7t6n7JyegY3yqcIEZ0FOqvzoU4XpBbYbTaq/ZM6w2XLfOqgXZMAVJiAaJKOOdjkuBMaqHqdXwjMkY0ggTrVjOOFwV0U21YAMrFaIiWu2BYP/3UIeVaApe1ufCE9gmaQQbCytUkFH8xawBhUC0qi84SJ06YqhpFP2Eo741XBWMx3ly82PM1ca9yucZN5ndZ4ZS8qZIt3llPcLWaWUkz345OMSm087OhuaEFEDjZFaMkDvIruowt3yYc6mwex4BN4XwCFrcmQhlLKMS08wM7wtbEGj11UNdpXkh9zQuLEmxJAGKk+Ni5NMXaampZ8VT0GhAHx1d5ejdVTy+CnyafuJo+ZkFCfaIMysQY+AwutvkUgFbiCkaZxLDsFTduOdzj06iZDBRmUxRMq9tudDPvSi9DlQQIVKOFt73aDfC9cG3+897+/rPGWTszm0jrIUAbYuO7dcuzIZVYEXsxPoqotqnob2nt8sUA/OGXMlppgemwoTfxHQsUmNh10gbrcEt8UD1Ewps3/fBoInrepr73qbhpKXkczaJiuPmuvN6ya7mq9OFVG4jMD0kfMsB22xRuJTvrhsXJyf+vcqwXMZaNmsrd+MKn5vlsNccdHFEDbOU+lNGsYKuTQ6r9PO10rPZO+TBoRWP/7+6lenBwX6Ji47FKDvabLXKstyQgfEGCIAfE/SjG7QnWzxT1IM3qZswiQsd3ZPM8G6LtlgGBkrSGXoAvwKx8oK3LBthDza1GGUj5qc64BOLSqirckHvQyR31NqvbOg3bWQkpqxt1P6WPPRO+7SpVnIHRkD5zBSLleewm7MwPefY0jGHPrARXu17WfKGfhis8Drm2mgSZZCT4utwb4Y156+zb1kWnvdU6C7y/4UdrS7R/aXU7bd857ztbYuHQdTj8cs4Hzppw+LobP984Sx/vcLJAoQ9SoVhrG/5pQl47zx7dxEsh33npPN3PGxfnzjw7d7AFsibOHSWlwq8zdzHAS8I1sbygcSQOJxZ0Ea6WOIgY8GL8dUF3eRYKnGaW9J+dbU2SIo+3Li58/wqvq87Oz50L//z8pX/VLLltaSdjqHPJZ26kIE10d/a/QvVxLBBxo8hbeKmsF5X2vxhsedcQrorrBxhE93sN7rp8aVWJ8J/bbtjgDMxHjPUzvlXaNFmvfn7BFn8r3Oa3c6CJXo4a107Plv5MIQgHMTXNL7GNZ91UwppBz7zDNUpZ9zsralfeCSr/m1E1fjlBD7bEuXlI4WfN54Of364l9Mw5/4eJCxnPkwd2XIs9/5xv9aVFmRphdmVSlAeJD+WqZsc/xOrnsH7aIqs15xnn6xRYSMwk/iVsMGWBMWYX7OMVar1RDzUu3Rrn9FCYIwB5+3qRYjwzuWXbefGVwOrTk/+qfLJYs1i58GqUl4zljVXtjur529uqR/DksvMmSe8SsOzKobh+V+ymBjMKPmlON62YcAXlcyWmoutXD45LbluaHIQhQFENw0b9LcaQgn1oXVFiKwLcqW7foB3jWwaP9uLg0mlbHXp8T2IAREmjiTbX73U7+OftgP9uwt823nhDwU2vo/WGtr751p8+3XdbzRN6QwEzaXwLrqZIwcnopehqQG7JFXhF5ArJ0BTzIC3r3ceqatReic2VeS+3cpcS1O5SQLr8P2iI5mLRPaEdy2X5Aks7OZPLMMSnb/JREc/MUzsgvXksy8yj1X/9tt1E+lee8b0aNrviCJxRcBk/YPWMHngmZ2n+sCXmCmWvZgHdTwISGWpFIMhj5BU78BFSt1m9EKnsxO0bPzDP0IXzoVuevtVa6qsoTZ/FO62FSmQp6PNDqUq1cVIozVdAJ5OTAjmLTNS076BxLJcCRn4H3dqhet1MHhGQ7gHIAbhtXtpVxtXW+jdAzescBcCQEBWuM080yp22NnlQiK9Zh3vkMIgOweDq6OdUvKRNio0fzdF9hIba6oFg2tYjnSQVaeKhawfXiGgxseYJUnmg1kDz/MliHz/MGz5zA44n4OPN1YdaHKaCSYxhZ+VFS6cc4FZHtaDjQZk5z+yBHMgH8OXIVIK4gQ3lAERWL4wwzwT0zS7dE6rAWA7rcfWlhYULGK2kvxCy8uoAuqH3oMSeIADrHLPFVOJtwyR3cXR8uPt1B/IQfgPquTyztDbHc4iBsIfZN9CS0BDAJxlp6FjAE45+xYHXmW5HDP8NZt6qJPL4dwoslhnAfTRYdTue4TymApa5Ym/d4zKqv0VoLMGz8UGrz01gBc2LV6K/pDipH8dR6/o/eFVWE2c2AAA=
+  content: H4sIAAAAAAACA507a1fbxrbf9SsmqhrbBFm2m5BA4/RQcG65JcACcs65C4iXsMagolclmUeNz2+/+zEjjWUn7ekHsDWa2bP3nv2e7aL083Ic302LdkfMrfs0msVyXMg89CNhO31bfICPT79+PBt/2j39dXRqi+dnUeYzaRVPycRaWMa7oSfLiXfnT+98N0kD6U3TPPbLMkxurAe/oG3GYVLKPJ9lpQxoyyidwFa8o8UfQ6e9ikgHN85lOcsT6yaXmXB/Lx7hDU+xm1i+fCkuYKydSz8Y38pHJqY/2BL9ji2GotcXV4C9fk2opIFwdxPhlo994f4GKwa2cI/g8weblyPlwg1ES7Rg7TRMgvH103g2C01SgrC4Kyz6D4RcR3chgJ0IL5D3XjKLIoAvPn8+2B/azvyfx4efP43G+AgcS+QCNkwFzAwnkgi+EM5PgO1AXOGTfAxLK5yKdttpP0yE+yDev38PqNFmwKEPQFznR1HeysSa+iEwrpD3MtdIiVv/XsLbsBDXeXon81ZBmHTFviz9yS0uFJM0exJ+EgCvr9O03BFOOyqACqA7ScXR7qfR5tno9GD3UPC2wJRHP78pOjYwxJKT27RCyOBR4seywSMkBNkfhQkAl7Bqvj/658HeyCsC7/E+WNiKEnXoAB3kiZaKMFH8vI/lRtL/UQQpgqMTZ+7RjgoTm068gv8dLQVWX6kNDKRtY7cADkQ9ij7QYgAmUnBzEQbupMzhUK8rEUHGw4H3e4PX8HgLJOLjD4NafC57IELPYjIr8dET7lT8sLxB0WTWN0lfQzJjHxU8Gdj5k7UQgw+1GC7rOm9Xn7M6YkUS61sqWrDmoudu++70agNVYHIrJ3djOu0xnqV/HTWPuWC0UUkqpag2yliihHsgBm+2Nwe9QWeJUhYkfbwvCMpwSamJWGRuf0spjO3gLHXihoJ5nmseOuuHwzsVYpZo/En4Y/9JXDd1hTnWFacy88NcIJ6sN2HZtSuJUUal8OMsWjrHQk7KNAd48HinPiw1SJYCnuF0hOveyLL4Y8Xq8TqY2daQPCC807GCQITTIZ3VdTHsb/0KSjxLyuGb/kAUpV/OiiEaFwPU6oriLswQtELOFVuvO52vrMYTonl4RK9721viXX97AIaikL+LnqiheAJQADAmXLBQHRba9TjYDk21FQ39r1HArA6LsZLjGKcrn0LfsxRcDXgJ9AzHn4/Oa5+ARinGdyDoKBnVjM6q1GizfFVJ+zSMQGueilLGtBkIpgZY7WToGe76QoAirnu5JItofRG4YODCLwUvAbtdCJwjAxQ+NMssbwuUrDsmfUz0Mvl3AYinm1VbWhfCRXkCxQMPZ5JLbkWpAu81SROwYElBqBQiTcgr5LAnaWVXfErJicgYcJjcgnvPxauwpk6HBwvr9PPR0MtniRERWGfnu+ejs6ED7zwgMisspGYM+IfRGM+UCKDQgrkwKcGYwlqXBa7AeEUwQMAptuSjnIjtD4IgwmaJzLukWHgstMRNxLb2JLFw86lwGAtLRoW0eNI2srPM/Uy00MmKfkucj04/WYSYALhjwpYEt4gkmMMferiFjkTElzQrwzQBNVfQPZKWdFaqvXnVds+wE0R6mkw00ZreokwzUTPNxXlfJ1QTYK6vmYQAVmA1+FCRh7ZLfzcNFzxrNezV0qWXozmgKWiwz85HJ2fEpq5ohoP4ryuTe2QcKG4mkwBCQ4zhYLXNiqL316Oae7x7HxW+4rReCCJ3DTb3rum0HV7FZkLtRmSBPo0f0jwACISvCu8IgTmihlAUG2FQD+CkH8WC4VXCWgejLRxrEVCSAJjOczXGzc3nxyfnB8dHu4djQsNdMCLGMSydgl/KIZsBASE0cB1VdFjvxiHQCw6m8F0jxEGpQYZ/0K+RYbDm4GgMQnUEAfyTRDvVU/wYfHjZx6BFanggcDe2CVFRXAOsoyfCEDwKh0MQQZkwAGoBVLQK70stHzvC81odJRzGIfdNIZBD/cYIN+kFRKq0p22gA3tBDIzi5PSVBa2mmaFdFBblWrH/mnATp4nPmvssio2QEgd3nPb75ryOGS7IxywFQfvl+NMI7CUa2v3Rzwe7R+OPp8dH56OjffR9lDb5kzIE43u4N949PBzuIXmEL+9mctLZADa8HGAEDlQrolDV/mFbbODglZZEen0BrhG5hC4QFjsDYW+IqysWYPAHpR9Fyr2WT5kkUOKlGVCyWkhwhmpeICeRn0vhftSppDk5Bi/DOwtnhF4YkjLTH4G0cvz1EJa3opgFKTgchQjEjrF42+uRNbQmfiGFM++7CzglsqodUdlW8eOPmFZyRtVwNvQOjG2HTO6YbCUNodmAwdv0YcwPqKwD1E94XaZp1CFDhd/wzT92BvxqksZZCshAbE+xAscmKO0IX7lWmRd6xAepu52VQfqQwNCDX05u1ZoOMxhgbnQESGOkrSIPysLH5Lt6oSORF6I+A5b8MTFmSWvtWeHfgJAYHgIZ84woPSt6L1z3tyJNrp4VSc9EKwXr3W732ZmTLnie8J4XLGokVluvlU15ISo712JDqg6haJkqTV7tHSosujWnTy7NVj7tXa3iS7INFlKR1rcr9gM3qkP8tj+1GoehtjiD0Qy4xi7fV/nvJob5KHxNbuGG5oHRng+3FL9xgECGgqwpRipLMaEOkpQFIPPDaYZpgMKgsOAPjSgyvwxjCfGEeNNTuPAK189CF7L8AqwihHfk4QsMZVzkuMyF8/Px8fnZ+enuyVICKJ4ttMHuKBEtz/0gRqenx6de8KMovO7GZTsES9nGZO8KBLC74V32vQyT1gJtlZtUab82dYCorYwIfK3MyPzn0+NfR6fjg/0dDqUrs0LxPShjIHPIHbMonPg6fvcfIGz72LossdDinYD0hGjzwUHgyyh69cpSKwrYpoBvZdt5s4kM2xT2pg1OBNwnBJHV22J2DTxpO1ubYquzNHEq2s5r8eI/wjuEtE3mO4KI9vCMNJT3Qm/XEZF/cwNOFFBYWGCbMV4AEGq0I7Icsw71CFxIp/APLZYtMk1HIdAqEuVuTbktFphSgxSGE5aC9afOE/7koMnQLwiCIVBl+TRstYB3v8/CXIIJnID8KF9WkvWlFAm+9ytPhmvcEjXRmUOgsAcuafcAYgWXVwvSYDcUDkxUqfICLCeWPFr0DgI+fH+ye/4LJHf4YYv/3f3n7pgcnu1U323CuoWLFfoUZuEuY/Z8Db2G3C4sXOUUFTGLBnVsGBtwaiezz0SAl0nA76oAqWtXyd7vszSfxd84jViWfuCXvssz/+RYAllM8vAaXGJ18CAPDbUUKP4tyzn6KIaQjrJY2iBoSfoAAu204QXm0RCJ6jkf0yhKH3AWHCBOc41pH0T/TQ985VwJp42mL4cVgJty+Yp+iHF8wYSgNAKblHZjCqgIDMKAeSWLLE0CXINMYfuLxWSD7yx1VJbKohloRDH0ZkXu0bgXhdceT/YmUeiqGXi+fLgP4j7uxv7jOPbRXFM1oPf63Zu3W0YNWsuCTKh2g6nig6gF+4X6LrRnVoZSCXedy+jdEVk0uPqc4woAZBglhj17x59Ojs9G44NPu/8DMotGrWPpSeihEcSOosxV+9r1Dmoq5GA8VWXyaiLxraGgesefd38dQQIAWWuTKndqIPbx4FDpUg12POMQQdPVfxNzoK8hzDIsRbpuhiIYh0WB5ssFqQ5lyYMKIH4fhzEEEGyk6g04T2dnT19zWTFNq7PSsPVaqeszirisQA1H0uhQvjh9h0oWAKlKmlnCYj+HBUYm1MUJyrBh4WNepTiuUQKsQgcZmZkTQ1udhviV6WxyW8/ho3vIw1ICT+JZWRVAVWUEsHdDjtq0zILOU4bSXy6f/MMsnTSDQx3eEXtqoQfrxw+u4isVsHBxhsenCeCMaonX6o3iNAVIaPUHPWXCK1yAwGa4RDQ3BllsY6TX+fj58FDdw6y1vLSUtxlneQohYfF1Q6zlExfpbZfXGnKQhQElbPBJ+Vo7o+T8N//e7xh3BB6u9ByYRemWd+/nZIzIontozW2QhKmuaakSBo9rnqrMUnGaMeLQ9C4kZQHodq1uwFhOhF0YH/JbZFadENX5oJk6EHFMRcXswC1uw5h8mHEDpU55uRqqkMVQfJpLOS4yf2J4P3VUo7MzNGV8sJRhgfaMtWcz+DvLo+FtWWY7ntff2u4O3rzuqk8vAj0vStCPO4wZ8D9Y0ckMb0aKaSzekEUAvj8+idZGS7j/Fiefz4X7i2j92/UfCldOBrUvpfVuWUbgQoHsoNgRW72WcACcB9GuR+871jfA/yLsr8GFU6JPNJEIEN/S4Xp02fFsVGM1L4SGoJMYwwtypanfZQcISQmw+K6yjnwoVfos/KzE6r5Wv+wOjSyQOA1vZpgp+5XiNVcqVeWPQNxAsoX3qd3HKagM3kRx6EZlXgXXnwUwi1d0w7RTS29dpjEcncINjO7v4A6AXGnVQ09ToXNvYjvuj9u64LoF4AC8vykoZjaRXsHSWkNTgMuMnaqNKszXrfr2IkSLzfqLZYwmcfZ1HiruPM3icQUunE5nkBAWetu1hLPqGOvo8J8wHgTUXBBjsBTlcK64DXHMph/7f6RJFCazxy5efIzDKSRDYKnCCJ3IsLeoSFLuk6QLa/DNu0H8N+RrDW0NOobz4ysyffTrruyaENDfdmozkaTq6gvNM3gsH2CAKBfC4QvVrvgI5gYra+blq3kzDEcwS2aYbmp0ahtEN3C3aQRJYwoYgoiDonXFbqmupFdv4MytbYubDIii6vKTTn5dy4GeoS9e1qyFo2RHttxRoPsdKlKMU6DglBNafTuprv/0DSpl+LhqrO/ungXe4EcGmyESX7qI7OK9je0QWJurY7pWYEIy8MBq0B8yT4th68uF6F1tOC2Bz1SHGbZEb97fgrDeLyZhqMcwx3971e3M30H6qTsg7rEJ4p1wH/AKkWu1WCewPafaAisFnlNBf247NVgE5mV0/18zmJO3qt+EI6CHMJPwHewePcb+nTQv2Hh0BlLlBzHYxfDmBgSE9KnkaB8EzY2xDDNUlXPSEnJ/Kg5r3Nl97XIQjqF5mWb5QTAu0/EUsL7+xjp6U1+2rXjh+oj9RIm4unXWE6qrvq74nDA4ulNeUJ0DfDbjoMqlEKXS1QqNdVPgCtdNIfuox5tTuKhyz1sOK/RbzkC8GPJoy1z+wQSQyAdd58E67so70o34vjFsPBqZWuDLOE0gOYhSP6jNWk7SHC7dmOPpUkBHKSRGdPu757vj/YPT0d758enBiIvxzftOT+VVHC2XwFx3Ir6f7Xx/05ih7nuP/3WELUPEQ5CsMQTcmBovA1PBGWFbYGJTNjFV1zG8qmvUG2exD8fde/vW0umDun0xKTsb7Z2OzpkgdaUk7C+0+bBrVxc62AXEB6EzVWopccV7wWEtMNoDY5nIyMv9JEhjj/wBnZremGihypYeWb0Rq0Ie2JETHCzktFpVvgOPZmlJPpaKAXMzEf3e21h4dOmHMzAm9CtVMZlE2VUlYh3O3dUzrkQjir7bLTTOyoTXzF2arYlFObRRNI1H8/pLG4zVYJd6PO79aCbBeieywMoZJRc4jid2cAT55tHeCALo810UTDo7WgF0rsTRmIbi2u82hgsgkGC+GqrB778fbiyGDi22ndZl0uJDqjlvO7SiMnFhIJMyLJ+UWTVoqKQUbW115fgX4n+zfmPm9Y6q4Z6NTtHnnukN7mUeThkBLpqbdWydb7XbINnHR/tn4sNQbPca/WmGe/9aZamLVeST0ej07NUeGnNYDiLkQ9L/G9iL8glLrEZ9Cl1o1l2g6rPtr/ImtQ/fvXGN/k1DrfmGoqHXBSspxG0ZBMqgZOCb48IspJIY/2m54VscBYxoK1QQlfFyVkDOjtHqLBsMmq+5bOhvA7Sty0wVFnBUCWf2TBLsSRdlah7fe48RDT/B6qQex+tgClc0C0B6GQ3RduYM67vvNkh6F8BlpY/8QhkdxSANYakBBQKdiCWAMKgnVaXFCidOi+tKlAqzqu6g5YMxGK+v183333Q4DW4yv6s6VsWbWqV4ZbOMYYqZbgwx9gV7nw49SBHMXpm6JuXg+zp5U90bOEjeF1OSMAkpLqlHJ0H9UDWPskrA5sjLGJZUiCOQKfjrW91pZFdevQZD31ByJihp+OA52hv/n13t0iiIieVaaPcpjtBdNbpDVidpDjRLm1ibWQNS86e5O3of0eVWWRPQcBksewOjeMVdSlMszph2UsdOeMj4sitGSQR5DjVFVT2Cx6qqhmMgyMFsAjZxUwQykqVUwZ4Hlg6vCDap5bC4TfNSqnYrmJTg1QCeAsoM3iDqoulqcKmqED0L8tHxTZ4+TIvVhqxVJ4Cz6SH2E7qvySD1iEAiwcu2VgEoM1PDqIoJrJ0FX6By8oUtyrH0C6xqUFJbd52hI3hX+QGq6IHKKbSw60oZau7Parz/9eDwcK35bOyZTaQRk3dA3t69MXwPUomVaTfC5sR6WRH+IY1VnhiAx/pUBSzqwJSsqEXc6zAVLt7+KJNq89X0oG4Ixg4Y1QA8ET13W/Vf1Nw0zEEUgmoOt99VbSZmTbUuQfKsLUTmm6QPGWCnowuoFTubpo/j079XwW0WEw0rqivo2lutGtC1VVW+SRENwEb4S0HtEraqSEM1WFe5BeOapWrQXZLY/94B1I1/jxUqJh7L5OC9r0GO0dMJhy/oIMhF8L0Q47aC9ZriOpxm3aFiEKEiMGTzLBui7lYum+J0S03ATmwjYuuo8h2soUsmqwp1VGWoAuLQrDogIPOg4nu6Y6y7ZhRse8npLy9U9xp9TMa466QScQZGQ2rPJYgU6rOZMIN/5NlqoIF3VxW4RpuX4gt91VzhcfBoxcTPJCOhSyHYuda++LJztdHZaV/47h/wpb0jOj+1uxsdz77s2ztiblNbGnyzLwf2prC57QwfX9sLD3spMr9AG1QEYrOj+acI+cFeu3ULmzM8+6W9up4Xzi/tWXZp41XEpri0CykLfLpw5gNs1tkUiysaR+LwxZwa0ooFDiIGPBm/XVFPjYECZxoV/RcXO5OkzKOdqyvPu8G2kYvLS/vKu7x86d20Km4b0skYqmh/TWcIBPLO3uFnSEBPBSKuBXkHm7vUpEr/54Md9xbcVXn7BINofm/BXFdFmPoI//z6Cy8aff0QYR0be4a3dV6i2iBZ4yEaan25xJpCyzDt1D78WwpO2I/o8voar9OMjiGYM+jp38NooWzanSWxq3pzCu+LFjWOzKhxWlzqhkYva613fl6nkXIx57xvBi6kPKtFM0rH11fAljseq9AI418dojxJLGbVlw5/4qvXYb16VdW4JGecb1NgITGT+JewwlQp4JhNsIetTM2o8llw91ZOP9hhD0DWvplG2mZFyDRefDW/3AL6lxJcgzXzpcYTq2r2qTpHGr0i67uo6jLRStPRXZI+JKDZtUFxvK7YTzVm5HzSXKjCIzbCKVfNVHS9+oc/FbfNGnQQAJTC0mxUz2IMIdj79g0FtsLHlcX9a9Rj7Cl0aS0OLuyOcVOOfZ0aQJhYLdS5fq+7gR9vB/y5DZ8d7Dxz2iH9Skkt6KgONPXoUd+ZUT+jXkZ4k0b3YGrKFIyMmoqmBs4tuQGriFyhM9T1HDgto/9yWTQa3dqzQvetL/U0+I2eBjhdLpOL1nzePaMVi0XVCa2MnI5lGOLqb+NQEC90yzuQ3jqVVeTR7v/wttNC+pfa6V8NW11xAsYI0qQnrG+gBY5lnOZPO2JW4NkXsU99QoBEhlLhC7IYec0ObAbutupOzVpP+D4DGTjL0ITzpjuu6i5ZqJYQRd9SNkyYFyJLQZ6fKlFqjJNAKb4COpmclMhZZKKifQ+VY7EQMPILyNYeVVT0yxMC0j2CcwBu6473Wrk6Sv4GKHkbJz7euaDAbcwShfJGR6k8CMTnbIPvqmHwgnJjxlVd3KgpHRJsfGiNIFEG/Wv34GA6RrNskoo0cdG0g2lEtJhY3QpcbagkULchG+zjBvnhmk403AF/RLHcMM1uyp9E6HaWOks3qgEuRtUTNlxIM2eZOZAD+QC+GplKOO5c1gPgWd0gxDgT0NerVNWuBmMYrOfljkcDF1BaSZ/gsvJ6A+qUcyHFniAAYx+9RGfiHc0kZ35yerz/eQ/iEP4thuvwm4WxOJqBD4Q1zL6BOgkFAWySPg3lC/iFrbopsYDhbIjhf0DN2/WJPP+RAotlBnCfNVbdDVdzHkMBQ13xjtvlNKq/Q2gswLLxRsttnzCD3otXor8gP6ma1Osr5FkSqruLqpt+PxZbr1+z7BdlgL8xxeoMO/9AfRrFmq7ug3j/XrRGxx9b1sVngHpl7U6BU0N1ca8mWf/yk7IYNn6EVL29OOMvV9apxN8EEAjUDvw1ijV6lBPszB661DlYXIfm78maffXWOV+w44ozORn2ezEI+MUB03lFmMjg56dhPIvK0AWVzrslGrTSAir+Pj+WKPoKU1a5Z2Fn8/F03ZuaKcwAmDhczwC1YB3vlKEb1vbEAkhJ4OfBMZcpVMj6SumHNUruwzxNYvDRH/EuxyWyZT36d9i0LA3dwJQjtCsr/DrlyK74hOa7+JjmQ2rKWseUk1yu54vZRPWXkFadqHw72aWUq8JrbkeQNLho09McMzq04pDRkUXL4RWldWR9MdG7DjN87m+/6/bfdXvdvjfYwvFATn2QO1eFGW4GmllgvjW3r8EiL68ZvPMGb3AVlqTg1eDt4mrx96UUC4j/ndb+ZRE0fwXxl/TVaGxcr7BacP3owX8q/lRogScrjcDGnqvNwmX+5OpQt+4makxa+RVl3Z75/04TwtM2QwAA
 runcmd:
-- systemctl enable kafka-node
-- systemctl try-restart docker
-- systemctl start kafka-node
+- kafka-node units

@@ -38,4 +38,4 @@ print_tagging_advice() {
 }
 
 # Reads the user-data from standard input.
-is_own_user_data() { grep -E "^# kafka-cloud-init: broker .* of (cluster )?$CLUSTER, |^ *CLUSTER='?$CLUSTER'?$" > /dev/null; }
+is_own_user_data() { grep -E "^# kafka-cloud-init: .*broker.* of (cluster )?${CLUSTER}[,;] |^ *CLUSTER='?$CLUSTER'?$" > /dev/null; }

@@ -70,6 +70,21 @@ user_data() {
 
 decode_user_data() { base64 --decode 2> /dev/null | gzip -dcf 2> /dev/null | tr -d '\0' || true; }
 
+# Reads lines of user-data, and prints them as they would be if no file were encoded.
+decode_files() {
+  local line
+  while IFS='' read -r line; do
+    case $line in
+      '  encoding: gz+b64') ;;
+      '  content: H4sI'*)
+        echo '  content: |'
+        decode_user_data <<< "${line#*: }" | awk '{ print (length($0) ? "    " $0 : "") }'
+        ;;
+      *) printf '%s\n' "$line" ;;
+    esac
+  done
+}
+
 # check_templates BROKERS: exits unless each broker's next instance would get the rendered files.
 check_templates() {
   local broker difference
@@ -146,7 +161,7 @@ kafka_files() {
   tr -d '\r' | awk -v header="${1-0}" '
     /^- path: / { is_shown = $3 ~ /(docker-compose.yml|broker-[0-9]+.yml|acls)$/ }
     /^[a-z]/ { is_shown = 0 }
-    is_shown || NR == header || /^ *BUNDLE=/'
+    is_shown || NR == header || /^ *BUNDLE=/' | decode_files
 }
 
 # Hashes what all forms of one user-data have in common. Lineage.swift computes the same.
@@ -154,5 +169,8 @@ hash_user_data() { kafka_files 2 | hash_text; }
 hash_text() { tr -d '\r' | openssl sha256 -r | cut -c -8; }
 
 # embedded_file NAME: prints that file of /etc/kafka-node from the user-data on standard input.
-embedded_file() { tr -d '\r' | awk -v path="^/etc/kafka-node/($1)$" '/^[^ ]/ { is_shown = $3 ~ path } is_shown && sub(/^    /, "")'; }
+embedded_file() {
+  tr -d '\r' | awk -v path="^/etc/kafka-node/($1)$" '/^[^ ]/ { is_shown = $3 ~ path } is_shown' | decode_files | sed -n 's/^    //p'
+}
+
 embedded_compose_file() { embedded_file "docker-compose.yml|broker-$1.yml"; }

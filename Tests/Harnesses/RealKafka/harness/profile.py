@@ -84,7 +84,8 @@ class Node:
 
     def file(self, path):
         """The text of a file that the user-data writes."""
-        return next(file["content"] for file in yaml.safe_load(self.document)["write_files"] if file["path"] == path)
+        file = next(file for file in yaml.load(self.document, yaml.CSafeLoader)["write_files"] if file["path"] == path)
+        return gzip.decompress(base64.b64decode(file["content"])).decode() if file.get("encoding") == "gz+b64" else file["content"]
 
     def files_below(self, folder):
         """The paths of the files that the user-data writes under a directory."""
@@ -99,10 +100,13 @@ class Node:
 
 
 def replaced(user_data, pattern, replacement):
-    """Edits user-data that may be compressed."""
+    """Edits user-data that may be compressed, or have encoded files."""
+    def edit_file(found):
+        return base64.b64encode(replaced(base64.b64decode(found[0]), pattern, replacement))
     if user_data.startswith(b"\x1f\x8b"):
-        return gzip.compress(re.sub(pattern, replacement, gzip.decompress(user_data)), mtime=0)
-    return re.sub(pattern, replacement, user_data)
+        text, count = re.subn(pattern, replacement, gzip.decompress(user_data))
+        return gzip.compress(text, mtime=0) if count else user_data
+    return re.sub(pattern, replacement, re.sub(rb"(?<=content: )H4sI\S+", edit_file, user_data))
 
 
 class Profile:

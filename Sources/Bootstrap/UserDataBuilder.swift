@@ -1,0 +1,166 @@
+import Catalog
+package import Cluster
+package import Compose
+import Services
+import Text
+import YAML
+
+/// Builds the user-data of a cluster's launch templates, and stores the parts that they share.
+package struct UserDataBuilder: Sendable {
+  /// The name of the shell file with the support functions, both in /etc/kafka-node and in the output directory.
+  package static let supportName: String = "support.sh"
+  private static let supportPath: String = "/etc/kafka-node/\(supportName)"
+
+  /// The content that nodes download at boot because it doesn't fit in the user-data; nil if everything fits.
+  package let bundle: NodeBundle?
+  private let cluster: Cluster
+  private let script: BootScript
+  private let support: YAMLNode
+  private let shared: UserData.Shared
+
+  /// The source of support.sh, including its comments.
+  package var supportSource: String { script.source }
+
+  /// Prepares the parts of the user-data that all launch templates share.
+  ///
+  /// `nodeGroups` has one list of nodes for each launch template. `earlier` is the builder of the packing that was tried before.
+  package init(for nodeGroups: [[RenderedNode]], in cluster: Cluster, after earlier: UserDataBuilder?) {
+    self.cluster = cluster
+    let packing: Packing = cluster.packing
+    // All packings of the text form have the same script.
+    let script: BootScript =
+      (packing.form == .text ? earlier?.script : nil) ?? BootScript(for: nodeGroups.flatMap(\.self), in: cluster)
+    self.script = script
+    let sameCode: UserDataBuilder? =
+      packing.form == .text && earlier?.cluster.packing.usesZopfli == packing.usesZopfli ? earlier : nil
+    support = sameCode?.support ?? Self.support(of: script, packing: packing)
+    shared =
+      (cluster.cloudConfig["write_files"] == nil ? sameCode?.shared : nil)
+      ?? Self.shared(script, support: support, encodesFiles: packing.shrunk >= .otherFiles, in: cluster)
+    bundle = cluster.bundle.map { _ in
+      let files: [NodeFile] = nodeGroups.flatMap { NodeFile.all(of: $0, in: cluster) } + NodeFile.acls(of: cluster)
+      return NodeBundle(functions: script.bundled, files: files.filter(\.isBundled), below: cluster.bundlePath ?? "")
+    }
+  }
+
+  /// The user-data of a launch template, which may be too large for EC2.
+  ///
+  /// `launchHash` is the hash by which `cluster.sh` recognises instances of this launch template.
+  package func userData(of nodeGroup: NodeGroup, _ nodes: [RenderedNode], launchHash: String) -> UserData {
+    let files: [YAMLNode] = NodeFile.all(of: nodes, in: cluster).compactMap { file in
+      cluster.packing.shrunk >= file.encodedFrom ? file.item.encodedIfShorter : item(file)
+    }
+    return UserData(
+      header: Self.header(of: nodeGroup, launchHash: launchHash, in: cluster),
+      files: files,
+      shared: shared,
+      packing: cluster.packing
+    )
+  }
+
+  /// The documents to compress, in which no file is encoded a second time.
+  package func documentsForGzip(of nodeGroups: [(userData: UserData, nodes: [RenderedNode])]) -> [[UInt8]] {
+    if cluster.packing.form != .text { return nodeGroups.map(\.userData.document) }
+    let code: String = script.support(keepsIndentation: !cluster.packing.usesZopfli)
+    let support: YAMLNode = NodeFile(path: Self.supportPath, content: code).item
+    let shared: UserData.Shared = Self.shared(script, support: support, encodesFiles: false, in: cluster)
+    return nodeGroups.map { userData, nodes in
+      let files: [YAMLNode] = NodeFile.all(of: nodes, in: cluster).map(\.item)
+      return UserData(header: userData.header, files: files, shared: shared, packing: .text).document
+    }
+  }
+
+  /// The part of the user-data that the profile determines, as text, with placeholders for the hash and our commands.
+  package static func documentWithoutCode(of nodeGroup: NodeGroup, _ nodes: [RenderedNode], in cluster: Cluster)
+    -> [UInt8]
+  {
+    let files: [YAMLNode] = NodeFile.all(of: nodes, in: cluster).map(\.item) + SystemFiles.ownFiles(of: cluster)
+    return UserData(
+      header: header(of: nodeGroup, launchHash: "00000000", in: cluster),
+      files: files,
+      shared: UserData.Shared(files: [], keys: keys(startCommands: ["start"], in: cluster)),
+      packing: .text
+    ).document
+  }
+
+  private static func support(of script: BootScript, packing: Packing) -> YAMLNode {
+    let file: NodeFile = NodeFile(
+      path: supportPath,
+      content: script.support(keepsIndentation: packing.shrunk == .nothing)
+    )
+    if packing.form != .text { return file.item }
+    let bytes: [UInt8] = Array(file.content.utf8)
+    return file.item.withContent(
+      gzip: packing.usesZopfli ? zopfli(bytes, usesLargeBlocks: true) : gzip(bytes, usesLargeBlocks: true)
+    )
+  }
+
+  private static func shared(_ script: BootScript, support: YAMLNode, encodesFiles: Bool, in cluster: Cluster)
+    -> UserData.Shared
+  {
+    // cloud-init's schema requires the permissions as a string.
+    let main: YAMLNode = [
+      "path": "/usr/sbin/kafka-node", "permissions": .string("0755"), "content": .literal(script.main),
+    ]
+    let own: [YAMLNode] = SystemFiles.scriptRunner(of: cluster) + SystemFiles.ownFiles(of: cluster)
+    let plain: [YAMLNode] = (NodeFile.acls(of: cluster) + script.systemFiles).filter { !$0.isBundled }.map(\.item)
+    return UserData.Shared(
+      files: plain + [main, support] + (encodesFiles ? own.map(\.encodedIfShorter) : own),
+      keys: keys(startCommands: script.startCommands, in: cluster)
+    )
+  }
+
+  private func item(_ file: NodeFile) -> YAMLNode? {
+    if let bundle, file.path == NodeFile.settingsPath {
+      return NodeFile(path: file.path, content: "BUNDLE=\(bundle.name.shellQuoted)\n\(file.content)").item
+    }
+    guard file.isBundled else { return file.item }
+    // The monitoring files are downloaded after the containers have started, so write a placeholder for each file.
+    // Docker would otherwise create a directory at the missing file's path.
+    return cluster.bundle == .monitoring ? NodeFile(path: file.path, content: "{}\n").item : nil
+  }
+
+  /// The keys other than `write_files`: our commands, followed by the rest of the profile's `cloud_config`.
+  private static func keys(startCommands: [String], in cluster: Cluster) -> Mapping {
+    let config: Mapping = cluster.cloudConfig
+    let commands: [YAMLNode] = config["runcmd"]?.sequence ?? []
+    let start: [String] = startCommands + (commands.isEmpty ? [] : SystemFiles.prerequisites(of: cluster))
+    var tree: Mapping = ["runcmd": .sequence(start.map(YAMLNode.string) + commands)]
+    if !cluster.packages.isEmpty {
+      tree["packages"] =
+        YAMLNode.sequence(
+          cluster.packages.map { package in
+            package.version.map { [.string(package.name), .string($0)] } ?? .string(package.name)
+          }
+        ).inFlow
+    }
+    tree.entries += config.entries.filter { tree[$0.key] == nil && $0.key != "write_files" }
+    return tree
+  }
+
+  /// The comments at the top of the user-data.
+  ///
+  /// `cluster.sh` reads the first comment.
+  private static func header(of nodeGroup: NodeGroup, launchHash: String, in cluster: Cluster) -> [String] {
+    let broker =
+      cluster.hasVolumeIdentity
+      ? "any of the \(nodeGroup.nodes.count) brokers of \(cluster.name); a tag on its data volume sets the broker id"
+      : "broker \(nodeGroup.nodes[0].id) of \(cluster.name), \(nodeGroup.nodes[0].host)"
+    let id = cluster.hasVolumeIdentity ? "ID" : String(nodeGroup.nodes[0].id)
+    let tags = Tag.identity(of: cluster).map { "\($0.key)=\($0.value)" } + ["\(Tag.brokerKey)=\(id)"]
+    return [
+      "kafka-cloud-init: \(broker), launch \(launchHash)",
+      "Troubleshooting: sudo kafka-node status",
+      cluster.claimsVolumes
+        ? "Requires an existing data volume with the tags \(tags.joined(separator: " "))"
+        : "An Auto Scaling replacement starts empty without data.claim and route53.",
+      cluster.needsPermissions
+        ? nodeGroup.instanceProfile.map { "Requires the IAM role of instance profile \($0)." } : nil,
+      cluster.hostedZone.map { "Requires the Route 53 hosted zone \($0)." },
+      cluster.bundle.map { _ in
+        "Requires the bundle in Parameter Store\(cluster.usesAWSCLI ? ": ./cluster.sh upload-bundle" : ".")"
+      },
+      cluster.packing.form == .text ? nil : "Paste the gzip file instead.",
+    ].compactMap(\.self)
+  }
+}

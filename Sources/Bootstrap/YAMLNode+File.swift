@@ -1,0 +1,38 @@
+import Text
+package import YAML
+
+/// An entry of `write_files`, whose encodings are those of cloud-init's cc_write_files.py.
+extension YAMLNode {
+  /// The bytes that cloud-init writes; nil if the entry has no content.
+  package var decodedContent: [UInt8]? {
+    guard let content: String = mapping?["content"]?.scalar?.text else { return nil }
+    let bytes: [UInt8] = Array(content.utf8)
+    // YAML turns the line breaks in a long unquoted value into spaces.
+    guard mapping?["encoding"]?.scalar?.text.bytewise.hasSuffix("64") == true,
+      let inner: [UInt8] = decodedBase64(bytes.filter { $0 != UInt8(ascii: " ") })
+    else { return bytes }
+    return gunzipped(inner) ?? inner
+  }
+
+  /// The entry in `gz+b64`, if that is shorter.
+  var encodedIfShorter: YAMLNode {
+    guard let content: Scalar = mapping?["content"]?.scalar, content.type == .string, mapping?["encoding"] == nil,
+      mapping?["source"] == nil
+    else { return self }
+    let bytes: [UInt8] = Array(content.text.utf8)
+    let compressed: [UInt8] = gzip(bytes)
+    let plainSize: Int = bytes.lines.reduce(0) { $0 + ($1.isEmpty ? 0 : "    \n".utf8.count + $1.count) }
+    let encodedSize: Int = "  encoding: gz+b64\n".utf8.count + (compressed.count + 2) / 3 * 4
+    return encodedSize < plainSize ? withContent(gzip: compressed) : self
+  }
+
+  /// `cluster.sh` expects `encoding` on the line before `content`.
+  func withContent(gzip: [UInt8]) -> YAMLNode {
+    var file: Mapping = mapping ?? Mapping()
+    file["content"] = nil
+    file["encoding"] = "gz+b64"
+    // gzip in base64 begins with H4sI, and so needs no quotes.
+    file["content"] = .plain(base64(gzip))
+    return YAMLNode(.mapping(file))
+  }
+}

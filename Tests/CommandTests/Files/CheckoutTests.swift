@@ -1,0 +1,39 @@
+import TestSupport
+import Testing
+
+/// An output directory in git and in CI.
+@Suite(.waiting) struct CheckoutTests {
+  @Test func `a checkout with CRLF leaves the files unchanged`() throws {
+    let found = try Scratch().shell(
+      """
+      "$PROGRAM" render prod --encoding gzip > /dev/null && git init -q && git add output && mv output rendered &&
+        git -c core.autocrlf=true checkout -q output && diff -rq rendered output
+      """
+    )
+    #expect(found.status == 0, "\(found.output)")
+  }
+
+  @Test func `the user's own gitattributes file is kept`() throws {
+    let found = try Scratch().shell(
+      """
+      mkdir -p output/dev && echo '* -diff' > output/dev/.gitattributes
+      "$PROGRAM" render dev > /dev/null && "$PROGRAM" render dev > /dev/null && cat output/dev/.gitattributes
+      """
+    )
+    #expect(found.output == "* -diff\n")
+  }
+
+  @Test(arguments: [
+    ("rm cluster.sh index.html", true, 0), ("rm cluster.sh", false, 1), ("rm README.md", true, 1),
+    ("echo edited > index.html", true, 1),
+  ])
+  func `only a draft may lack its script and page`(edit: String, isDraft: Bool, status: Int32) throws {
+    let render = "\"$PROGRAM\" render dev --set draft=\(isDraft)"
+    #expect(try Scratch().shell("\(render); (cd output/dev; \(edit)); \(render) --check").status == status)
+  }
+
+  @Test(arguments: [("prod", 0), ("prod --strict", 1), ("prod --strict --json", 1), ("quickstart --strict --set cluster=shop", 0)])
+  func `a strict check fails on a warning, but not on a note`(arguments: String, status: Int32) throws {
+    #expect(try Scratch().shell("\"$PROGRAM\" check \(arguments)").status == status)
+  }
+}

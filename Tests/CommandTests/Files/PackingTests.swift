@@ -1,0 +1,163 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// Size decides how a node's files are encoded, and never what the node does.
+@Suite(.waiting) struct PackingTests {
+  private struct Node: Decodable {
+    let size: Int
+    let form, readable, code: String
+    let files: [String: String]
+  }
+
+  private static let boundaries = ((try? MarkdownPage.read("Tests/Released/09d11dd/boundaries.txt")) ?? "")
+    .matches(of: /(\S+) text (\d+)/).map { (String($0.output.1), Int($0.output.2) ?? 0) }
+  private static let fourCommands = ["mkfs.xfs -f", "/etc/fstab", "chown -R", "git checkout"]
+  private static let zones = ["--zones", "us-east-1a,us-east-1b,us-east-1c"]
+  private static let crowded = [
+    "user_data_form=text", "cloud_config={final_message: \(String(repeating: "a", count: 1500))}",
+  ]
+
+  /// Text that gzip can't shorten much.
+  private static func noise(_ count: Int) -> String {
+    var generator = SeededGenerator(seed: 1)
+    return "x"
+      + Data((0..<count).map { _ in UInt8.random(in: 0...255, using: &generator) }).base64EncodedString().prefix(
+        count - 1
+      )
+  }
+
+  private func render(_ profile: String, _ settings: [String] = [], in scratch: Scratch? = nil) throws -> [Node] {
+    let scratch = try scratch ?? Scratch()
+    let outcome = try scratch.run(["render", profile] + settings.flatMap { ["--set", $0] })
+    try #require(outcome.status == 0, "\(outcome.errors)")
+    let found = try scratch.shell(
+      "/usr/bin/python3 '\(Scratch.checkout.path)/Tests/CommandTests/Files/node_files.py' output/*"
+    )
+    let nodes = try JSONDecoder().decode([Node].self, from: found.bytes)
+    #expect(!nodes.isEmpty && nodes.allSatisfy { $0.size <= 16_384 })
+    #expect(
+      outcome.errors.contains("[compose-file-encoded]") != nodes[0].readable.contains("KAFKA_ADVERTISED_LISTENERS:")
+    )
+    return nodes
+  }
+
+  /// The functions that a file in `Steps` defines.
+  private func functions(of part: String) throws -> [String] {
+    try MarkdownPage.read("Sources/Bootstrap/Steps/\(part).sh").split(separator: "\n").filter { $0.hasSuffix("() {") }
+      .map(String.init)
+  }
+
+  @Test(arguments: 1...24 as ClosedRange<UInt64>) func `every node has every function that its cluster needs`(
+    seed: UInt64
+  ) throws {
+    var generator = SeededGenerator(seed: seed)
+    func pick<Value>(_ values: Value...) -> Value { values[Int.random(in: values.indices, using: &generator)] }
+    let name = String("payments-production-europe".prefix(pick(3, 8, 19, 26)))
+    let (hasZooKeeper, isSecured, topics) = (pick(true, false), pick(true, false, false), pick(0, 1, 12, 60))
+    let script = "#!/bin/bash\n# \(Self.noise(pick(10, 400, 2000, 6000)))\n"
+    let scratch = try Scratch()
+    try scratch.write(script, to: "site.sh")
+    let nodes = try render(
+      "kraft-prod",
+      [
+        "cluster=\(name)", "nodes.host=kafka-{id}.\(name).internal", "scripts=[site.sh]",
+        "delivery=[\(pick("launch-template", "launch-template", "autoscaling", "cloudformation", "terraform"))]",
+        "topics={\((0..<topics).map { "events-\($0): {partitions: 6}" }.joined(separator: ", "))}",
+      ] + (hasZooKeeper ? ["release=6.2.0", "services=[zookeeper, broker]"] : ["services=[controller, broker]"])
+        + (isSecured ? ["security={}"] : []) + pick([], ["user_data_form=text"]),
+      in: scratch
+    )
+    let parts =
+      ["core", "devices", "disk", "mount", "runner", "start", "stop", "room", "status", "blank", "election"]
+      + (hasZooKeeper ? ["blank-zookeeper", "ensemble"] : ["blank-kraft", "quorum"])
+      + (isSecured ? ["keys", "renewal"] : [])
+      + (topics > 0 ? ["topics"] : [])
+    let needed = Set(try parts.flatMap(functions) + ["wait_if_blank", "lock_if_blank"])
+    for node in nodes {
+      #expect(needed.subtracting(node.code.split(separator: "\n").map { String($0.drop { $0 == " " }) }) == [])
+      #expect(Self.fourCommands.allSatisfy(node.readable.contains))
+      #expect(node.files["/usr/local/lib/kafka-node/scripts/01-site.sh"] == script)
+    }
+  }
+
+  @Test(arguments: boundaries) func `text stays text, and gzip does not become text`(profile: String, padding: Int)
+    throws
+  {
+    let forms = try [padding, padding + 1].map {
+      try render(
+        "\(Scratch.checkout.path)/\(profile)",
+        ["cloud_config={write_files: [{path: /a, content: '\(Self.noise($0))'}]}"]
+      )[0].form
+    }
+    #expect(forms == ["text", "gzip"])
+  }
+
+  @Test(arguments: ["asg", "dev", "kraft-dev", "kraft-prod", "prod", "quickstart"])
+  func `a shipped profile shows its compose file and the four commands, with 300 bytes to spare`(name: String) throws {
+    for node in try render(name) {
+      #expect(node.size <= 16_384 - 300)
+      #expect((Self.fourCommands + ["KAFKA_ADVERTISED_LISTENERS:"]).allSatisfy(node.readable.contains))
+    }
+  }
+
+  @Test(arguments: [
+    ("--delivery launch-template", "text"), ("--delivery cloudformation", "gzip"), ("--delivery terraform", "gzip"),
+    ("--delivery terraform --secure", "bundle"), ("--asg --hosted-zone Z0123456789ABCDEFGHIJ", "gzip"),
+  ])
+  func `a new profile keeps its form with a long name, twelve topics and a script`(options: String, form: String) throws
+  {
+    let (scratch, name) = (try Scratch(), "payments-production")
+    _ = try scratch.run(["init", name] + Self.zones + options.components(separatedBy: " "))
+    #expect(try scratch.read("profiles/\(name).yaml").contains("\nuser_data_form: \(form)\n"))
+    try scratch.write(
+      "dnf install -y amazon-cloudwatch-agent\nsystemctl enable --now amazon-cloudwatch-agent\n",
+      to: "site.sh"
+    )
+    let topics = "topics={\((1...12).map { "events-\($0): {partitions: 6}" }.joined(separator: ", "))}"
+    #expect(try render(name, [topics, "scripts=[site.sh]"], in: scratch)[0].form == form)
+  }
+
+  @Test func `cluster.sh, the state and diff read an encoded compose file`() throws {
+    let scratch = try Scratch()
+    try #require(try !render("prod", Self.crowded, in: scratch)[0].readable.contains("KAFKA_BROKER_ID"))
+    let options = (Self.crowded + ["draft=false"]).map { "--set '\($0)'" }.joined(separator: " ")
+    let found = try scratch.shell(
+      """
+      . '\(Scratch.checkout.path)/Sources/Operations/Commands/Core/rendered.sh'
+      node=prod/broker-1
+      embedded_compose_file 1 < output/$node/user-data.yaml | cmp - output/$node/docker-compose.yml && echo decoded
+      hash=$(hash_user_data < output/$node/user-data.yaml)
+      "$PROGRAM" render prod \(options) --set user_data_form=gzip -o other > /dev/null
+      [ $hash = $(hash_user_data < other/$node/user-data.yaml) ] && echo same
+      "$PROGRAM" diff prod \(options) --set broker.num.partitions=7 | grep -oE 'H4sI|PARTITIONS: 7'
+      "$PROGRAM" render prod \(options) --set broker.num.partitions=7 > /dev/null
+      grep -c "^EARLIER_USER_DATA=.*$hash" output/prod/cluster.sh
+      """
+    )
+    #expect(found.output == "decoded\nsame\nPARTITIONS: 7\n1\n")
+  }
+
+  @Test func `running nodes whose user-data lacked code get the advice about missing fixes`() throws {
+    let found = try Scratch().shell(
+      """
+      count() { "$PROGRAM" render asg --set draft=false 2>&1 | grep -c 'blank volume can erase.*data-fix-pending'; }
+      count; sed -i /wait_if_blank/d output/asg/brokers/user-data.yaml; count; count
+      """
+    )
+    #expect(found.output == "0\n1\n0\n")
+  }
+
+  @Test(arguments: [3, 9]) func `render reports a template that needs a bucket`(count: Int) throws {
+    let outcome = try Scratch().run([
+      "render", "kraft-prod", "--delivery", "cloudformation", "--set", "nodes.count=\(count)",
+    ])
+    #expect(outcome.status == 0 && outcome.errors.contains("[bucket-needed]") == (count == 9))
+  }
+
+  @Test func `a unit that the profile replaces is not installed over it`() throws {
+    let path = "/etc/systemd/system/kafka-room.service"
+    let code = try render("kraft-dev", ["cloud_config={write_files: [{path: \(path), content: a}]}"])[0].code
+    #expect(code.contains("/dev/stdin /etc/systemd/system/kafka-node.service") && !code.contains("/dev/stdin \(path)"))
+  }
+}
