@@ -7,7 +7,7 @@ nodes:
   count: 3
   host: kafka-{id}.example.internal # clients and other brokers must resolve these names
   zones: [ap-northeast-2a, ap-northeast-2b, ap-northeast-2c]
-services: [controller, broker, schema-registry, rest-proxy, kafka-ui]
+services: [controller, broker, schema-registry, kafka-ui]
 broker:
   num.partitions: 3 # default partition count of new topics
   offsets.retention.minutes: 43200 # keep the offsets of an idle consumer group for 30 days

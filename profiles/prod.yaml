@@ -11,8 +11,8 @@ services:
   zookeeper:
   broker:
   schema-registry:
-  rest-proxy: {environment: {KAFKA_REST_PRODUCER_ACKS: all}} # the default, acks=1, can lose acknowledged records
-  ksql-server: {on: [2, 3], environment: {KSQL_KSQL_STREAMS_ACKS: all}}
+  rest-proxy: {on: [2], environment: {KAFKA_REST_PRODUCER_ACKS: all}} # the default, acks=1, can lose acknowledged records
+  ksql-server: {on: [3], environment: {KSQL_KSQL_STREAMS_ACKS: all}} # without `on`, a service runs on every node
   kafka-manager:
 broker:
   num.partitions: 3 # default partition count of new topics

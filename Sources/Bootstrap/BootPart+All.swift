@@ -22,13 +22,15 @@ extension BootPart {
       NodeVariable("STEPS", needsNewInstance: .never) { words($0.steps.map(\.name)) },
       NodeVariable("OPTIONAL_STEPS", needsNewInstance: .never) { words($0.steps.filter(\.isOptional).map(\.name)) },
     ]),
+    .functions(.failedScripts) { $1.hasScripts },
     .functions(.common),
     .functions(.main),
     .functions(.kafka).reading([
       NodeVariable("BOOTSTRAP", needsNewInstance: .never) { $0.cluster.clientSettings.bootstrap }
     ]),
-    .functions(.zookeeperServer) { $1.hasZooKeeper },
+    .functions(.zookeeperServer) { $1.hasZooKeeper && ($1.holdsBlankBrokers || $1.isSecured) },
     .functions(.ensemble) { $1.hasZooKeeper },
+    .functions(.ensembleTls) { $1.hasZooKeeper && $1.isSecured },
     .functions(.quorum) { !$1.hasZooKeeper },
     .functions(.blankZookeeper) { $1.holdsBlankBrokers && $1.hasZooKeeper },
     .functions(.docker).reading([
@@ -152,13 +154,15 @@ extension BootPart {
       NodeVariable("BROKER_SERVICES", needsNewInstance: .never) { $0.rendered.brokerServices.joined(separator: " ") }
     ]),
     .functions(.blank) { $1.holdsBlankBrokers }.reading([
-      NodeVariable("PEERS", needsNewInstance: .never) { $0.cluster.peerBootstrap(of: $0.node) }
+      NodeVariable("PEERS", needsNewInstance: .never) { $0.cluster.peerBootstrap(of: $0.node) },
+      NodeVariable("PEER_VOTERS", needsNewInstance: .never) { $0.cluster.peerVoters(of: $0.node) },
     ]),
     .functions(.blankKraft) { $1.holdsBlankBrokers && !$1.hasZooKeeper }.reading([
       NodeVariable("QUORUM", needsNewInstance: .never) {
         $0.cluster.registersControllers ? String($0.cluster.quorum.count) : nil
       }
     ]),
+    .functions(.registration) { $1.holdsBlankBrokers && !$1.hasZooKeeper && $1.mayLoseRegistration },
     // A blank controller can't vote in a dynamic quorum.
     .functions(.blankCombined) { $1.holdsBlankBrokers && $0.node.isBrokerController && !$1.hasDynamicQuorum }.reading([
       NodeVariable("CONTROLLER_LISTENERS", needsNewInstance: .never) {
@@ -167,6 +171,7 @@ extension BootPart {
     ]),
     .functions(.election) { $1.holdsBlankBrokers && $1.release.number >= Version(5, 4, 0) },
     .functions(.electionBySetting) { $1.holdsBlankBrokers && $1.release.number < Version(5, 4, 0) },
+    .functions(.uncleanSetting) { $1.nodes.count > 1 },
     .step(.verify),
     .step(.alarms, with: "`alarms`") { $1.alarmReceiver != nil }.reading([
       NodeVariable("NAMESPACE", needsNewInstance: .ifChanged) { $0.cluster.stackName }
@@ -174,7 +179,7 @@ extension BootPart {
     .step(.signal, isOptional: true, with: "`delivery: [cloudformation]`, without `security`") {
       $1.signalsStack && !$1.isSecured
     },
-    .functions(.createTopic) { $0.firstTopic != nil || $1.createsTopics(on: $0.node) },
+    .functions(.createTopic) { $1.createsTopics(on: $0.node) },
     .step(.schemas, with: "`schema-registry`") { node, _ in node.firstTopic != nil }.reading([
       NodeVariable("SCHEMAS", needsNewInstance: .never) {
         $0.rendered.firstTopic.map { "\($0.name) --replication-factor \($0.copies)" }

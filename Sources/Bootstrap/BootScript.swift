@@ -15,7 +15,7 @@ struct BootScript {
   ///
   /// They download the bundle. `guard` runs when `packages` first starts Docker.
   private static let loader: Set<StepFile> = [
-    .head, .common, .main, .runner, .imds, .aws, .guard, .packages, .beforeBundle, .bundle,
+    .head, .common, .main, .runner, .failedScripts, .imds, .aws, .guard, .packages, .beforeBundle, .bundle,
   ]
 
   /// The text of /usr/sbin/kafka-node.

@@ -20,6 +20,17 @@ extension Cluster {
       && !brokerProperties.contains { $0.name.value == "inter.broker.protocol.version" }
   }
 
+  /// Whether a controller may fail to register. Release 8.2.1 fixes that, as do late patches of 8.0 and 8.1 (KAFKA-20247).
+  var mayLoseRegistration: Bool { registersControllers && release.number < Version(8, 2, 1) }
+
+  /// The addresses of the other nodes' ZooKeeper servers or controllers.
+  func peerVoters(of node: ClusterNode) -> String? {
+    guard let port: Int = hasZooKeeper ? placement(ofService: .zookeeper)?.port : controllerListeners.first?.port else {
+      return nil
+    }
+    return quorum.filter { $0.id != node.id }.map { "\($0.host):\(port)" }.joined(separator: ",")
+  }
+
   /// The arguments that follow `--bootstrap-server` for a tool that asks the other brokers.
   ///
   /// One of these brokers' nodes is up whenever the quorum works.

@@ -5,34 +5,69 @@ import CZopfli
 ///
 /// The header has no file name or timestamp, so the same input always gives the same output.
 package func gzip(_ bytes: [UInt8], usesLargeBlocks: Bool = false) -> [UInt8] {
-  var stream = unsafe z_stream()
-  // Use a window size of 15 bits. Adding 16 tells zlib to write the gzip format (zlib manual, deflateInit2).
-  // Memory level 6 ends blocks earlier, so that YAML and shell code each get their own Huffman codes.
-  let began = unsafe deflateInit2_(
-    &stream,
-    Z_BEST_COMPRESSION,
-    Z_DEFLATED,
-    15 + 16,
-    usesLargeBlocks ? 9 : 6,
-    Z_DEFAULT_STRATEGY,
-    ZLIB_VERSION,
-    Int32(MemoryLayout<z_stream>.size)
-  )
-  precondition(began == Z_OK, "zlib is out of memory")
-  defer { _ = unsafe deflateEnd(&stream) }
-  var input = bytes
-  let bound = unsafe Int(deflateBound(&stream, UInt(input.count)))
-  return unsafe [UInt8](unsafeUninitializedCapacity: bound) { output, count in
-    unsafe input.withUnsafeMutableBufferPointer { input in
-      unsafe stream.next_in = input.baseAddress
-      unsafe stream.avail_in = UInt32(input.count)
-      unsafe stream.next_out = output.baseAddress
-      unsafe stream.avail_out = UInt32(bound)
-      // The buffer is large enough for the whole output, so one call is enough.
-      let ended = unsafe deflate(&stream, Z_FINISH)
-      precondition(ended == Z_STREAM_END, "the compressed output is larger than zlib's deflateBound")
+  GzipStream(bytes, usesLargeBlocks: usesLargeBlocks).finish()
+}
+
+/// The start of a gzip file, which is compressed once for any number of different ends.
+///
+/// Other files can only read it.
+@safe final class GzipStream: @unchecked Sendable {
+  /// zlib's state points back to the stream, which therefore must not move.
+  private let stream: UnsafeMutablePointer<z_stream> = .allocate(capacity: 1)
+  private var output: [UInt8] = []
+
+  init(_ start: [UInt8], usesLargeBlocks: Bool) {
+    unsafe stream.initialize(to: z_stream())
+    // Use a window size of 15 bits. Adding 16 tells zlib to write the gzip format (zlib manual, deflateInit2).
+    // Memory level 6 ends blocks earlier, so that YAML and shell code each get their own Huffman codes.
+    let status: Int32 = unsafe deflateInit2_(
+      stream,
+      Z_BEST_COMPRESSION,
+      Z_DEFLATED,
+      15 + 16,
+      usesLargeBlocks ? 9 : 6,
+      Z_DEFAULT_STRATEGY,
+      ZLIB_VERSION,
+      Int32(MemoryLayout<z_stream>.size)
+    )
+    precondition(status == Z_OK, "zlib is out of memory")
+    write(start, flush: Z_NO_FLUSH)
+  }
+
+  private init(copying other: GzipStream) {
+    let status: Int32 = unsafe deflateCopy(stream, other.stream)
+    precondition(status == Z_OK, "zlib is out of memory")
+    output = other.output
+  }
+
+  deinit {
+    _ = unsafe deflateEnd(stream)
+    unsafe stream.deallocate()
+  }
+
+  /// The whole file.
+  func appending(_ end: [UInt8]) -> [UInt8] { GzipStream(copying: self).finish(with: end) }
+
+  fileprivate func finish(with end: [UInt8] = []) -> [UInt8] {
+    write(end, flush: Z_FINISH)
+    return output
+  }
+
+  private func write(_ bytes: [UInt8], flush: Int32) {
+    var input: [UInt8] = bytes
+    // The buffer is large enough for the whole output, so one call is enough.
+    let bound: Int = unsafe Int(deflateBound(stream, stream.pointee.total_in + UInt(input.count)))
+    output += unsafe [UInt8](unsafeUninitializedCapacity: bound) { buffer, count in
+      unsafe input.withUnsafeMutableBufferPointer { input in
+        unsafe stream.pointee.next_in = input.baseAddress
+        unsafe stream.pointee.avail_in = UInt32(input.count)
+        unsafe stream.pointee.next_out = buffer.baseAddress
+        unsafe stream.pointee.avail_out = UInt32(bound)
+        let status: Int32 = unsafe deflate(stream, flush)
+        precondition(status == (flush == Z_FINISH ? Z_STREAM_END : Z_OK), "zlib's output exceeds its deflateBound")
+      }
+      count = unsafe bound - Int(stream.pointee.avail_out)
     }
-    count = unsafe Int(stream.total_out)
   }
 }
 

@@ -26,11 +26,9 @@ package struct NodeFix: Sendable {
     NodeFix(marker: "wait_if_blank", risk: "a blank volume can erase all replicas") {
       $0.holdsBlankBrokers
     },
-    NodeFix(marker: "check_quorum", risk: "`kafka-node status` misses a voter that is down") {
-      $0.quorum.count > 1 && !$0.hasZooKeeper
-    },
-    NodeFix(marker: "check_ensemble", risk: "`kafka-node status` misses a ZooKeeper server that is down") {
-      $0.quorum.count > 1 && $0.hasZooKeeper
+    NodeFix(marker: "has_own_data", risk: "a volume from a snapshot can erase newer records") { $0.holdsBlankBrokers },
+    NodeFix(marker: "ask_brokers", risk: "`kafka-node status` can print `healthy` when a restart is unsafe") {
+      $0.nodes.count > 1
     },
   ]
 

@@ -23,23 +23,13 @@ enum SystemFiles {
       NodeFile(path: "/etc/docker/daemon.json", content: dockerSettings(of: cluster, networkCount: networkCount)),
       unit(.kafkaRoomService),
     ] + (parts.contains(StepFile.alarms.name) ? [unit(.kafkaAlarmsService), unit(.kafkaAlarmsTimer)] : [])
+      + (cluster.release.java == 8 ? [unit(.openFilesConf, in: "containerd.service.d/")] : [])
       + (parts.contains(StepFile.renewal.name) ? [unit(.kafkaNodeRenewalService), unit(.kafkaNodeRenewalTimer)] : [])
   }
 
   /// The script with which cloud-init runs the profile's `scripts`, before `runcmd` starts Kafka.
-  ///
-  /// /etc/environment is where a proxy is set. The time limit keeps a script that hangs from holding back the broker.
   static func scriptRunner(of cluster: Cluster) -> [YAMLNode] {
-    let text: String = """
-      #!/bin/bash
-      set -a
-      [ ! -e /etc/environment ] || . /etc/environment
-      set +a
-      for script in \(Cluster.scriptDirectory)/*; do
-        timeout -k 10 15m "$script" || echo "kafka-node: $script failed with status $?"
-      done
-
-      """
+    let text: String = BootScript.shebang + BootScript.stripped(StepFile.scriptRunner.text, keepsIndentation: true)
     let file: YAMLNode = [
       "path": "/var/lib/cloud/scripts/per-instance/kafka-node-scripts", "permissions": .string("0755"),
       "content": .literal(text),
@@ -63,7 +53,7 @@ enum SystemFiles {
     [
       "systemctl enable kafka-node",
       // Restart Docker if the AMI already runs it, so that it reads the new settings.
-      "systemctl try-restart docker",
+      "systemctl try-restart \(cluster.release.java == 8 ? "containerd " : "")docker",
       "systemctl start kafka-node",
     ] + (cluster.isSecured ? ["systemctl enable --now kafka-node-renewal.timer"] : [])
   }

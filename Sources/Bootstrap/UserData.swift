@@ -7,6 +7,8 @@ import YAML
 package struct UserData: Sendable {
   /// EC2's size limit for user-data, in bytes before base64 encoding (Amazon EC2 user guide, "Work with instance user data").
   package static let limit = 16_384
+  /// The bytes that text keeps free if it can with a readable compose file, because an editor may add CRLF.
+  package static let margin: Int = 300
 
   /// The document, as cloud-init reads it.
   package let document: [UInt8]
@@ -52,12 +54,14 @@ package struct UserData: Sendable {
 
   /// Writes the document as YAML, with the launch template's own `files` before the shared ones.
   ///
-  /// libyaml can't write comments, so the header comments are prepended to its output.
-  init(header: [String], files: [YAMLNode], shared: Shared, packing: Packing) {
-    let own: YAMLNode = ["write_files": .sequence(files)]
-    document = Array("#cloud-config\n\(header.map { "# \($0)\n" }.joined())".utf8) + own.yamlBytes + shared.bytes
+  /// libyaml can't write comments, so the header comments are prepended to its output. `lastValue` is base64 for the last key of
+  /// `files`, which is empty. It needs no escapes, and libyaml would spend a tenth of the program's time on finding that out.
+  init(header: [String], files: [YAMLNode], lastValue: String? = nil, shared: Shared, packing: Packing) {
+    var own: [UInt8] = (["write_files": .sequence(files)] as YAMLNode).yamlBytes
+    if let lastValue { own.insert(contentsOf: Array(" \(lastValue)".utf8), at: own.count - 1) }
+    document = Array("#cloud-config\n\(header.map { "# \($0)\n" }.joined())".utf8) + own + shared.bytes
     let compressed: [UInt8]? = packing.form == .text ? nil : Bootstrap.gzip(document)
-    gzip = packing.usesZopfli && compressed?.count ?? 0 > Self.limit ? zopfli(document) : compressed
+    gzip = packing.isLastOfForm && compressed?.count ?? 0 > Self.limit ? zopfli(document) : compressed
     self.header = header
     self.files = files
     self.shared = shared

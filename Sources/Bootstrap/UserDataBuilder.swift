@@ -15,7 +15,8 @@ package struct UserDataBuilder: Sendable {
   package let bundle: NodeBundle?
   private let cluster: Cluster
   private let script: BootScript
-  private let support: YAMLNode
+  /// support.sh, in the text form.
+  private let compressedSupport: GzipStream?
   private let shared: UserData.Shared
 
   /// The source of support.sh, including its comments.
@@ -28,15 +29,14 @@ package struct UserDataBuilder: Sendable {
     self.cluster = cluster
     let packing: Packing = cluster.packing
     // All packings of the text form have the same script.
-    let script: BootScript =
-      (packing.form == .text ? earlier?.script : nil) ?? BootScript(for: nodeGroups.flatMap(\.self), in: cluster)
+    let reusable: UserDataBuilder? = packing.form == .text ? earlier : nil
+    let script: BootScript = reusable?.script ?? BootScript(for: nodeGroups.flatMap(\.self), in: cluster)
     self.script = script
-    let sameCode: UserDataBuilder? =
-      packing.form == .text && earlier?.cluster.packing.usesZopfli == packing.usesZopfli ? earlier : nil
-    support = sameCode?.support ?? Self.support(of: script, packing: packing)
-    shared =
-      (cluster.cloudConfig["write_files"] == nil ? sameCode?.shared : nil)
-      ?? Self.shared(script, support: support, encodesFiles: packing.shrunk >= .otherFiles, in: cluster)
+    var support: String { script.support(keepsIndentation: packing.shrunk == .nothing) }
+    compressedSupport =
+      packing.form == .text
+      ? reusable?.compressedSupport ?? GzipStream(Array(support.utf8), usesLargeBlocks: true) : nil
+    shared = Self.shared(script, plainSupport: packing.form == .text ? nil : support, in: cluster)
     bundle = cluster.bundle.map { _ in
       let files: [NodeFile] = nodeGroups.flatMap { NodeFile.all(of: $0, in: cluster) } + NodeFile.acls(of: cluster)
       return NodeBundle(functions: script.bundled, files: files.filter(\.isBundled), below: cluster.bundlePath ?? "")
@@ -47,23 +47,34 @@ package struct UserDataBuilder: Sendable {
   ///
   /// `launchHash` is the hash by which `cluster.sh` recognises instances of this launch template.
   package func userData(of nodeGroup: NodeGroup, _ nodes: [RenderedNode], launchHash: String) -> UserData {
-    let files: [YAMLNode] = NodeFile.all(of: nodes, in: cluster).compactMap { file in
-      cluster.packing.shrunk >= file.encodedFrom ? file.item.encodedIfShorter : item(file)
+    let packing: Packing = cluster.packing
+    let header: [String] = Self.header(of: nodeGroup, launchHash: launchHash, in: cluster)
+    var files: [NodeFile] = NodeFile.all(of: nodes, in: cluster)
+    guard let compressedSupport else {
+      return UserData(header: header, files: files.compactMap(item), shared: shared, packing: packing)
     }
-    return UserData(
-      header: Self.header(of: nodeGroup, launchHash: launchHash, in: cluster),
-      files: files,
-      shared: shared,
-      packing: cluster.packing
-    )
+    var end: [UInt8] = []
+    if cluster.hasSettingsInSupport, let index: Int = files.firstIndex(where: { $0.path == NodeFile.settingsPath }) {
+      let file: NodeFile = files.remove(at: index)
+      end = Array("[ -s \(file.path) ] || install -Dm 644 /dev/stdin \(file.path) << 'EOF'\n\(file.content)EOF\n".utf8)
+    }
+    let items: [YAMLNode] =
+      files.map { packing.shrunk >= $0.encodedFrom ? $0.item.encodedIfShorter : $0.item }
+      + [["path": .string(Self.supportPath), "encoding": "gz+b64", "content": .plain("")]]
+    func userData(support: [UInt8]) -> UserData {
+      UserData(header: header, files: items, lastValue: base64(support), shared: shared, packing: packing)
+    }
+    let quick: UserData = userData(support: compressedSupport.appending(end))
+    // Zopfli is slow, and saves about as much as the margin.
+    if packing.shrunk == .code || abs(quick.excess) >= UserData.margin { return quick }
+    return userData(support: zopfli(Array(script.support(keepsIndentation: false).utf8) + end, usesLargeBlocks: true))
   }
 
   /// The documents to compress, in which no file is encoded a second time.
   package func documentsForGzip(of nodeGroups: [(userData: UserData, nodes: [RenderedNode])]) -> [[UInt8]] {
     if cluster.packing.form != .text { return nodeGroups.map(\.userData.document) }
-    let code: String = script.support(keepsIndentation: !cluster.packing.usesZopfli)
-    let support: YAMLNode = NodeFile(path: Self.supportPath, content: code).item
-    let shared: UserData.Shared = Self.shared(script, support: support, encodesFiles: false, in: cluster)
+    let code: String = script.support(keepsIndentation: !cluster.packing.isLastOfForm)
+    let shared: UserData.Shared = Self.shared(script, plainSupport: code, in: cluster)
     return nodeGroups.map { userData, nodes in
       let files: [YAMLNode] = NodeFile.all(of: nodes, in: cluster).map(\.item)
       return UserData(header: userData.header, files: files, shared: shared, packing: .text).document
@@ -83,21 +94,11 @@ package struct UserDataBuilder: Sendable {
     ).document
   }
 
-  private static func support(of script: BootScript, packing: Packing) -> YAMLNode {
-    let file: NodeFile = NodeFile(
-      path: supportPath,
-      content: script.support(keepsIndentation: packing.shrunk == .nothing)
-    )
-    if packing.form != .text { return file.item }
-    let bytes: [UInt8] = Array(file.content.utf8)
-    return file.item.withContent(
-      gzip: packing.usesZopfli ? zopfli(bytes, usesLargeBlocks: true) : gzip(bytes, usesLargeBlocks: true)
-    )
-  }
-
-  private static func shared(_ script: BootScript, support: YAMLNode, encodesFiles: Bool, in cluster: Cluster)
-    -> UserData.Shared
-  {
+  /// With `plainSupport`, the document will be compressed as a whole, and so encodes no file.
+  private static func shared(_ script: BootScript, plainSupport: String?, in cluster: Cluster) -> UserData.Shared {
+    let encodesFiles: Bool = plainSupport == nil && cluster.packing.shrunk >= .otherFiles
+    let support: [YAMLNode] = plainSupport.map { [NodeFile(path: supportPath, content: $0).item] } ?? []
+    let unpack: [String] = encodesFiles && cluster.hasSettingsInSupport ? ["bash \(supportPath)"] : []
     // cloud-init's schema requires the permissions as a string.
     let main: YAMLNode = [
       "path": "/usr/sbin/kafka-node", "permissions": .string("0755"), "content": .literal(script.main),
@@ -105,8 +106,8 @@ package struct UserDataBuilder: Sendable {
     let own: [YAMLNode] = SystemFiles.scriptRunner(of: cluster) + SystemFiles.ownFiles(of: cluster)
     let plain: [YAMLNode] = (NodeFile.acls(of: cluster) + script.systemFiles).filter { !$0.isBundled }.map(\.item)
     return UserData.Shared(
-      files: plain + [main, support] + (encodesFiles ? own.map(\.encodedIfShorter) : own),
-      keys: keys(startCommands: script.startCommands, in: cluster)
+      files: plain + [main] + support + (encodesFiles ? own.map(\.encodedIfShorter) : own),
+      keys: keys(startCommands: unpack + script.startCommands, in: cluster)
     )
   }
 
@@ -148,8 +149,7 @@ package struct UserDataBuilder: Sendable {
       : "broker \(nodeGroup.nodes[0].id) of \(cluster.name), \(nodeGroup.nodes[0].host)"
     let id = cluster.hasVolumeIdentity ? "ID" : String(nodeGroup.nodes[0].id)
     let tags = Tag.identity(of: cluster).map { "\($0.key)=\($0.value)" } + ["\(Tag.brokerKey)=\(id)"]
-    return [
-      "kafka-cloud-init: \(broker), launch \(launchHash)",
+    let advice: [String?] = [
       "Troubleshooting: sudo kafka-node status",
       cluster.claimsVolumes
         ? "Requires an existing data volume with the tags \(tags.joined(separator: " "))"
@@ -160,7 +160,9 @@ package struct UserDataBuilder: Sendable {
       cluster.bundle.map { _ in
         "Requires the bundle in Parameter Store\(cluster.usesAWSCLI ? ": ./cluster.sh upload-bundle" : ".")"
       },
-      cluster.packing.form == .text ? nil : "Paste the gzip file instead.",
-    ].compactMap(\.self)
+    ]
+    return ["kafka-cloud-init: \(broker), launch \(launchHash)"]
+      + (cluster.packing.isLastOfForm ? [] : advice.compactMap(\.self))
+      + (cluster.packing.form == .text ? [] : ["Paste the gzip file instead."])
   }
 }

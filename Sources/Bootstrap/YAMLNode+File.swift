@@ -23,16 +23,13 @@ extension YAMLNode {
     let compressed: [UInt8] = gzip(bytes)
     let plainSize: Int = bytes.lines.reduce(0) { $0 + ($1.isEmpty ? 0 : "    \n".utf8.count + $1.count) }
     let encodedSize: Int = "  encoding: gz+b64\n".utf8.count + (compressed.count + 2) / 3 * 4
-    return encodedSize < plainSize ? withContent(gzip: compressed) : self
-  }
-
-  /// `cluster.sh` expects `encoding` on the line before `content`.
-  func withContent(gzip: [UInt8]) -> YAMLNode {
+    if encodedSize >= plainSize { return self }
     var file: Mapping = mapping ?? Mapping()
+    // The long line comes last.
     file["content"] = nil
     file["encoding"] = "gz+b64"
     // gzip in base64 begins with H4sI, and so needs no quotes.
-    file["content"] = .plain(base64(gzip))
+    file["content"] = .plain(base64(compressed))
     return YAMLNode(.mapping(file))
   }
 }

@@ -71,6 +71,8 @@ package struct Cluster: Sendable {
   ///
   /// Its `write_files` and `runcmd` are appended to the generated entries. All other YAML keys are copied to the user-data unchanged.
   package let cloudConfig: Mapping
+  /// Whether the profile lists `scripts`, which are among the files of `cloudConfig`.
+  package let hasScripts: Bool
   package let previousCommands: PreviousCommands
 
   // MARK: The instances

@@ -45,6 +45,7 @@ struct PackedUserData {
     if let earlier, earlier.cluster.bundle == cluster.bundle {
       (manifestEntries, launchHashes) = (earlier.manifestEntries, earlier.launchHashes)
     }
+    let margin: Int = packing.form == .text && packing.shrunk == .code ? UserData.margin : 0
     var total: Int = 0
     for (index, (nodeGroup, nodes)) in zip(cluster.nodeGroups, compose.nodes).enumerated() {
       let template: LaunchTemplate = LaunchTemplate(of: nodeGroup, in: cluster)
@@ -57,8 +58,8 @@ struct PackedUserData {
         reportTotal()
         return
       }
-      if userData.excess > 0 {
-        excess = userData.excess
+      if userData.excess + margin > 0 {
+        excess = userData.excess + margin
         if cluster.bundle == .fullWithMainSteps { reportSize(of: userData, node: nodeGroup.nodes[0].id) }
         return
       }
@@ -79,7 +80,7 @@ struct PackedUserData {
 
   /// Zopfli is slow, so it is not tried on more bytes than it has been seen to save.
   var mayFitWithZopfli: Bool {
-    if excess > 0 { return excess < (cluster.packing.form == .text ? 350 : 1_000) }
+    if excess > 0 { return excess < 1_000 }
     return template?.content.denseBytes.count ?? 0 < CloudFormation.Template.inlineLimit + 2_500
   }
 

@@ -27,7 +27,7 @@ struct UserDataPacker {
       if let fit: Packing = firstFit?.cluster.packing, (fit.form, fit.bundle) != (packing.form, packing.bundle) {
         break
       }
-      if packing.usesZopfli && !attempt.mayFitWithZopfli { continue }
+      if packing.isLastOfForm && !attempt.mayFitWithZopfli { continue }
       attempt = PackedUserData(as: packing, by: self, after: attempt)
     }
     return attempt.excess == 0 && !attempt.needsBucket ? attempt : firstFit ?? attempt

@@ -76,13 +76,15 @@ package struct StateLoader {
       carryover.hasMonitoringBundle = bundle.map(NodeBundle.hasSteps) == false
       carryover.commands = PreviousCommands(in: nodes.map(\.composeFile) + userDataWithScripts(of: manifest))
     }
+    let attributes: [UInt8]? = try? read(GitAttributes.path)?.get()
     return PreviousState(
       directory: directory,
       content: content,
       carryover: carryover,
       generatedFiles: generatedFiles,
       isLaunched: isLaunched,
-      hasOwnGitAttributes: has(".gitattributes") && !generatedFiles.contains(".gitattributes")
+      hasOwnGitAttributes: has(GitAttributes.path) && attributes?.normalizedText != GitAttributes.bytes
+        && !generatedFiles.contains(GitAttributes.path)
     )
   }
 

@@ -113,6 +113,9 @@ extension Substring: StringOrSubstring {
 extension StringOrSubstring {
   @inlinable package var bytewise: BytewiseView<Self> { BytewiseView(self) }
 
+  /// The text without the spaces, tabs and line feeds at its start.
+  package var withoutLeadingSpace: Substring { Substring(substring.utf8.drop { " \t\n".utf8.contains($0) }) }
+
   /// The text after `prefix`, or nil if the string doesn't start with it.
   @inlinable package func removingPrefix(_ prefix: some StringOrSubstring) -> Substring? {
     bytewise.hasPrefix(prefix) ? substring[bytes: prefix.byteCount..<byteCount] : nil

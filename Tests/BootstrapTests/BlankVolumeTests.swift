@@ -45,21 +45,63 @@ struct BlankVolumeTests {
   }
 
   /// Kafka 2.3 prints no ISR for a partition without a leader.
-  @Test(arguments: ["none 1,2 1", "-1 2,1 1", "none 2,1 ", "2 2,1 2,1", "none 1,2 2"])
-  func `it waits while it could, and names both remedies`(row: String) throws {
+  @Test(arguments: [
+    ("none 1,2 1", true), ("-1 2,1 1", true), ("none 2,1 ", true), ("none 1,2 2", true), ("2 2,1 2,1", false),
+    ("none 1,2,3 3", false),
+  ])
+  func `it waits while it could, and advises an election only if waiting can't help`(row: String, advises: Bool) throws
+  {
+    let output = try run("start", on: machine(["2 1,2,3 2,3", row]))
+    #expect(output.hasPrefix("kafka-node: this broker has no data, and would erase the replicas on broker 2"))
     #expect(
-      try run("start", on: machine(["2 1,2,3 2,3", row])) == """
-        kafka-node: this broker has no data, and would erase the replicas on broker 2. Start the other brokers, or attach its old \
-        volume instead. If it is lost, continue from the other replicas: sudo kafka-node elect-leaders
-
-        """
+      output.hasSuffix(advises ? "If it is lost: sudo kafka-node elect-leaders\n" : ". Start the other brokers.\n")
     )
+  }
+
+  @Test func `elect-leaders does not advise itself`() throws {
+    #expect(try run("elect-leaders", on: machine(["none 1,2 1"])).hasSuffix("on broker 2. Start the other brokers.\n"))
+  }
+
+  @Test(arguments: [
+    ("vol01", "vol02", ":", false), ("vol01", "vol01", ":", true), ("", "vol02", ":", true), ("vol01", "", ":", true),
+    ("vol01", "vol02", "rm /brokers", false), ("vol01", "vol02", "rm /brokers; echo kafka > /unreachable", true),
+    ("vol01", "vol02", "sed -i 's/none/2/; s/Isr: 1/Isr: 2/' /partitions", true),
+  ])
+  func `only a known copy that would lead running brokers waits`(
+    recorded: String,
+    attached: String,
+    setUp: String,
+    starts: Bool
+  ) throws {
+    let machine = try machine(["none 1,2 1"])
+    try machine.replace("lsblk", by: "echo \(attached)")
+    let data = "touch /data/kafka-data/recovery-point-offset-checkpoint; printf '\(recorded)' > /data/.volume-id"
+    let output = try run("start", on: machine, after: "\(data); \(setUp); trap 'xargs < /data/.volume-id' EXIT")
+    #expect(
+      starts
+        ? output == "started\n\(attached)\n"
+        : output.contains(/(a copy of its volume.*elect-leaders|waiting for .*)\nvol01/),
+      "\(output)"
+    )
+  }
+
+  @Test(arguments: [("2 3", true), ("1 2", false)])
+  func `a new cluster names the missing node, and restarts an unregistered controller`(voters: String, restarts: Bool)
+    throws
+  {
+    let machine = try machine(profile: Self.combined)
+    try machine.replace("kafka-dump-log", by: #"echo FEATURE_LEVEL_RECORD; printf '{"controllerId":%s,\n' \#(voters)"#)
+    #expect(
+      try run("start", on: machine, after: "rm /brokers; echo kafka-3 > /unreachable")
+        == "kafka-node: waiting for kafka-3.example.internal:9093. Check its instance, DNS record and port.\n"
+    )
+    #expect(try machine.run("cat /calls").output.contains("docker restart controller") == restarts)
   }
 
   @Test(arguments: ["rm /brokers", "rm /brokers; : > /zookeeper", "echo 'exit 1' > /commands/kafka-topics"])
   func `it waits if it can't ask`(fault: String) throws {
     let output = try run("start", on: machine(), after: fault)
-    #expect(output.contains("has no data, and no other broker responds.") && !output.contains("started"), "\(output)")
+    #expect(output.contains("waiting for kafka-2.") && !output.contains("started"), "\(output)")
   }
 
   @Test func `a broker that is still up counts for more than a new quorum`() throws {
@@ -79,16 +121,20 @@ struct BlankVolumeTests {
     #expect(try run("start", on: machine).contains("would erase"))
   }
 
-  @Test(arguments: ["rm /zookeeper /brokers", "touch /data/kafka-data/recovery-point-offset-checkpoint"])
+  @Test(arguments: [
+    "rm /zookeeper /brokers", "rm /brokers; echo [] >> /zookeeper",
+    "touch /data/kafka-data/recovery-point-offset-checkpoint",
+  ])
   func `a first launch and a node with data do not wait`(setUp: String) throws {
     #expect(try run("start", on: machine(["none 1,2 1"]), after: setUp) == "started\n")
   }
 
   @Test(arguments: [
-    ("start", "1 2 3 3", "", true), ("start", "1 2 3", "REGISTER_BROKER_RECORD", false), ("start", "1 2 2", "", false),
+    ("start", "1 2 3 3", "", true), ("start", "1 2 3", "REGISTER_BROKER_RECORD", true),
+    ("start", "1 2 3", "TOPIC_RECORD", false), ("start", "1 2 2", "", false),
     ("elect-leaders 3", "1 2", "", true),
   ])
-  func `a KRaft quorum is new if all voters have registered, but no broker`(
+  func `a KRaft quorum is new if all voters have registered, and it never had a topic`(
     command: String,
     voters: String,
     more: String,
@@ -118,7 +164,8 @@ struct BlankVolumeTests {
 
   @Test(arguments: [
     ("none 1,2 1", "", "started"), ("none 1,2,3 3", "", "broker 3 may have more records."),
-    ("none 1,2,3 3", "3", "started"), ("none 1,3 3", "3", "started"),
+    ("none 1,2,3 3", "3", "started"), ("none 1,3 3", "3", "started"), ("none 1,2 1", "--help", "name only"),
+    ("none 1,2 1", "1", "name only"),
   ])
   func `elect-leaders continues only without brokers that are named as lost`(row: String, lost: String, says: String)
     throws

@@ -34,6 +34,8 @@ import Testing
     alarms: {email: ops@example.com}
 
     """,
+    Machine.plain + "\nscripts: [a]\ncloud_config: {timezone: UTC}\n",
+    "release: 7.9.8\nnodes: {count: 3, host: 'k{id}.example.internal'}\n",
     BundleStepTests.monitoring, BundleStepTests.full,
     Machine.secured.replacing(
       "count: 1, host: kafka.example.internal",

@@ -48,13 +48,16 @@ struct StatusTests {
     "status reports each problem and fails",
     arguments: [
       (
-        "mount -o remount,size=1m /data; head -c 1000k /dev/zero > /data/topic",
-        "/data is full. Enlarge the volume. Or stop the producers, delete /data/reserve, and shorten the retention."
+        "mount -o remount,size=1m /data; head -c 950k /dev/zero > /data/topic", "/data is 93% used. Enlarge the volume."
+      ),
+      (
+        "mount -o remount,size=1m /data; head -c 1020k /dev/zero > /data/topic",
+        "/data is full. Enlarge the volume, or stop the producers and delete /data/reserve."
       ),
       ("sed -i '1s/$/ (unhealthy)/' /containers", "container zookeeper is not up: Up 3 minutes (unhealthy)"),
       (
-        "echo This ZooKeeper instance is not currently serving requests > /zookeeper",
-        "ZooKeeper is not in a quorum. Do not restart or replace a running broker."
+        "echo zookeeper/2181 > /unreachable",
+        "ZooKeeper at zookeeper:2181 is not in a quorum. Do not restart or replace a running broker."
       ),
       ("echo 'a:1 (id: 1 rack: null) -> ERROR: time-out' > /brokers", "this broker did not respond in time."),
       (
@@ -70,6 +73,18 @@ struct StatusTests {
       (
         "sed -i '1s/Up.*/Up 1 second/' /containers; echo zookeeper 12 unless-stopped > /restarts",
         "container zookeeper is not up: Up 1 second"
+      ),
+      (
+        "echo kafka-2.example.internal/2181 > /unreachable",
+        "ZooKeeper at kafka-2.example.internal:2181 is not in a quorum. Do not restart or replace a running broker."
+      ),
+      (
+        "echo 'b:1 (id: 2 rack: a) -> ERROR: time-out' >> /brokers",
+        "broker 2 is registered, but does not respond. Do not restart or replace a running broker."
+      ),
+      (
+        "printf '\\tTopic: a\\tPartition: 0\\tLeader: none\\tReplicas: 2\\tIsr: \\n' > /list",
+        "1 of 1 partitions have no leader. Do not restart or replace a running broker."
       ),
       ("sed -i 1d /containers", "container zookeeper is not up: missing"),
       (
@@ -173,7 +188,7 @@ struct StatusTests {
     let run = try machine.run(
       "mv /bundle.sh /etc/kafka-node; . /on-node.sh; list_missing_markers \(markers.joined(separator: " ")) later_fix"
     )
-    #expect(markers.count == 5 && run.output == "lacks: later_fix\n", "\(run.output)")
+    #expect(markers.count == 6 && run.output == "lacks: later_fix\n", "\(run.output)")
   }
 
   @Test(

@@ -37,6 +37,7 @@ END
   until [ -e "$directory/root/run/network" ]; do sleep 0.05; done
 fi
 # Without SSL_CERT_FILE `openssl x509` reads all of the machine's CA certificates, which takes longer than anything else it does.
-# SECONDS makes bash believe that a step has already waited for a minute and a half.
+# SECONDS makes bash believe that a step has already waited for a minute and a half. Each pause of `retry` counts as another half.
+# shellcheck disable=SC2016
 chroot "$directory/root" /usr/bin/env -i SECONDS=90 PATH=/commands:/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin:/var/tools/bin \
-  SSL_CERT_FILE=/dev/null bash -u -s
+  'BASH_FUNC_sleep%%=() { [ "${FUNCNAME[1]-}" != retry ] || SECONDS=$((SECONDS + 30)); command sleep "$@"; }' SSL_CERT_FILE=/dev/null bash -u -s

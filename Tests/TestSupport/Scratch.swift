@@ -32,6 +32,12 @@ package final class Scratch {
       to: url.appending(path: "profiles")
     )
     for name in try names("profiles") where !keepsDrafts { try endDraft(of: "profiles/\(name)") }
+    if !keepsDrafts { try removePlacement() }
+  }
+
+  /// Runs the services of `prod` on every node, so that a test can change the nodes' number and ids.
+  package func removePlacement() throws {
+    try write(read("profiles/prod.yaml").replacing(/on: \[\d\], /, with: ""), to: "profiles/prod.yaml")
   }
 
   /// Deletes the line with `draft` from a profile.

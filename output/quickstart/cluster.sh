@@ -3231,6 +3231,7 @@ is_healthy() {
   fi
   healthy_since=''
   if [ "$STAGE_REPAIR" ]; then $STAGE_REPAIR "$problems"; fi
+  if [ "${is_restoring-}" ]; then accept_copies; fi
   if [[ $blank_brokers = *' '* || $remaining_volumes ]]; then start_blank_brokers; fi
   if ((SECONDS >= next_report)); then report_boot_errors && next_report=$((SECONDS + 30)); fi
   unmet "$problems"
@@ -3512,11 +3513,11 @@ data_zone() { { volumes zone "broker=$1" && node "$1" zone; } | first; }
 
 # advise_on_disks BROKER REPORT: fails if no disk is full.
 advise_on_disks() {
-  local status=1 root_is_full='^/ (or .* )?is full'
+  local status=1 root_is_full='^/ (or .* )?is (full|[0-9]+% used)'
   if [[ $(first <<< "$2") =~ $DATA_IS_FULL ]]; then
     echo "The data volume is nearly full. Increase data.volume.size, render, and run $self launch"
     # Nodes from earlier versions of this program report "/ or /data is full" for either volume.
-    status=0 root_is_full='^/ is full'
+    status=0 root_is_full='^/ is (full|[0-9]+% used)'
   fi
   grep -qE "$root_is_full" <<< "$2" || return $status
   echo "The root volume is nearly full. To delete unused images, run $self shell $1 sudo docker image prune -af"
@@ -4314,7 +4315,7 @@ run_restore() {
   launch_instances "$BROKERS"
 
   log "Waiting for the brokers"
-  wait_healthy
+  is_restoring=yes wait_healthy
   unfinished=''
   if [ "$SECURED" ]; then reconcile_passwords; fi
   verify_restore
@@ -4322,6 +4323,12 @@ run_restore() {
   echo "Restored the cluster to $time (UTC). These volumes hold the previous data, and are billed until you delete them:"
   restore_volumes all "id!=$restored" | print_volumes
   if [[ $requires = during/* ]]; then log "The backup was taken during the stage ${requires#*/}. To complete the stage, run $self roll."; fi
+}
+
+# A node that starts later than the others can't tell that they were restored too.
+accept_copies() {
+  local instance
+  for instance in $(instances id state=running); do time_limit=$(at_most 30) call_node "$instance" accept_copy &> /dev/null || true; done
 }
 
 # Prints all instances, except those that an interrupted run has already given a restored volume and the rendered files.
@@ -5258,6 +5265,9 @@ list_missing_markers() {
 # start_without LOST_BROKER...: starts this broker if the node holds it back because its volume is blank.
 start_without() { if grep -qs 'would erase' /run/kafka-node/steps/start; then kafka-node elect-leaders "$@"; fi; }
 
+# Lets this broker start with a copy of its volume, because all other brokers have one too.
+accept_copy() { if grep -qs 'has a copy' /run/kafka-node/steps/start; then rm -f "$MOUNT/.volume-id"; fi; }
+
 # Prints how far the boot is: the step that runs for the first time, or else the last message.
 describe_boot() {
   local step
@@ -5453,11 +5463,16 @@ print_saved_move() { if [ -s "$MOUNT/.move-$1" ]; then echo "$MOUNT/.move-$1"; f
 
 # ==> kafka.sh <==
 #!/bin/bash
-# Prints the ids of the brokers that respond. Succeeds if the local broker is among them.
+# Prints the reply of each registered broker, or ERROR.
+ask_brokers() {
+  tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null
+}
+
+# list_brokers [REPLIES]: prints the ids of the brokers that respond. Succeeds if the local broker is among them.
+# shellcheck disable=SC2120  # only `kafka-node status` passes the replies
 list_brokers() {
   local ids
-  ids=$(tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-    sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
+  ids=$(echo "${1-$(ask_brokers)}" | sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
   echo "$ids"
   [[ " $ids " = *" ${BROKER_ID:-none} "* ]]
 }
@@ -5469,9 +5484,13 @@ count_under_replicated() {
       all++
       replicas = split($5, ids, ",")
       in_sync = split(substr($6, 6), ids, ",")
-      if ($4 !~ /Leader: [0-9]/ || in_sync < replicas) lagging++
+      if ($4 !~ /Leader: [0-9]/) offline++
+      else if (in_sync < replicas) lagging++
     }
-    END { if (lagging) print lagging " of " all " partitions are under-replicated" }'
+    END {
+      if (offline) print offline " of " all " partitions have no leader"
+      if (lagging) print lagging " of " all " partitions are under-replicated"
+    }'
 }
 
 topics() {

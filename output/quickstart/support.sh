@@ -120,6 +120,7 @@ STATES=$RUN/steps
 
 # Implements kafka-node-boot.service: repeats the steps until all are done.
 boot_until_done() {
+  local delay=30
   # Flush the files that cloud-init wrote, so that they survive a power loss.
   sync
   systemctl --no-block start kafka-room
@@ -133,12 +134,16 @@ boot_until_done() {
   # systemd counts SIGTERM as a successful exit, and would not restart the loop (systemd.service(5), Restart=).
   trap 'exit 1' TERM
   until run_steps; do
-    sleep 30
-    # The git server may be blocked for good, so try that less often.
-    if grep -qs ^optional $STATES/checkout; then
-      sleep 90
-    fi
+    rm $RUN/back-off 2> /dev/null || delay=30
+    sleep $delay
+    delay=$((delay < 480 ? delay * 2 : delay))
   done
+}
+
+# Fails, and makes the runner wait twice as long as before, up to 8 minutes. A registry counts failed pulls towards its rate limit.
+back_off() {
+  touch $RUN/back-off
+  return 1
 }
 
 # Implements `kafka-node boot`: takes over from the service for one attempt.
@@ -226,6 +231,20 @@ has_word() {
   [[ " $1 " = *" $2 "* ]]
 }
 
+# retry SECONDS COMMAND...: repeats the command until it succeeds. `set -e` does not apply within it.
+retry() {
+  local deadline=$((SECONDS + $1))
+  until "${@:2}"; do
+    ((SECONDS < deadline)) || return
+    sleep 3
+  done
+}
+
+# connect HOST:PORT SCRIPT [PREFIX...]: runs the script with a TCP connection as descriptor 3.
+connect() {
+  "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
+}
+
 is_installed() {
   type "$@" &> /dev/null
 }
@@ -278,11 +297,16 @@ watch_volume() {
   done
 }
 
-# Prints the ids of the brokers that respond. Succeeds if the local broker is among them.
+# Prints the reply of each registered broker, or ERROR.
+ask_brokers() {
+  tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null
+}
+
+# list_brokers [REPLIES]: prints the ids of the brokers that respond. Succeeds if the local broker is among them.
+# shellcheck disable=SC2120  # only `kafka-node status` passes the replies
 list_brokers() {
   local ids
-  ids=$(tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-    sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
+  ids=$(echo "${1-$(ask_brokers)}" | sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
   echo "$ids"
   [[ " $ids " = *" ${BROKER_ID:-none} "* ]]
 }
@@ -294,9 +318,13 @@ count_under_replicated() {
       all++
       replicas = split($5, ids, ",")
       in_sync = split(substr($6, 6), ids, ",")
-      if ($4 !~ /Leader: [0-9]/ || in_sync < replicas) lagging++
+      if ($4 !~ /Leader: [0-9]/) offline++
+      else if (in_sync < replicas) lagging++
     }
-    END { if (lagging) print lagging " of " all " partitions are under-replicated" }'
+    END {
+      if (offline) print offline " of " all " partitions have no leader"
+      if (lagging) print lagging " of " all " partitions are under-replicated"
+    }'
 }
 
 topics() {
@@ -341,7 +369,7 @@ start_docker() {
   if ! docker compose version; then
     # Copy the Compose plugin out of its image, without starting the container.
     mkdir -p $plugins
-    name=$(timeout 5m docker create "$COMPOSE_IMAGE" none)
+    name=$(timeout 5m docker create "$COMPOSE_IMAGE" none) || back_off
     docker cp "$name:/docker-compose" $plugins
     docker rm "$name"
   fi
@@ -355,12 +383,17 @@ compose() {
 
 # Docker waits forever for a stalled download, so end it. The step is then retried.
 compose_up() {
-  timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@"
+  timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@" || back_off
 }
 
 # Starts nothing. Without --no-recreate, this would leave an edited broker stopped.
 pull_images() {
   compose_up --no-start --no-recreate "$@"
+}
+
+# Prints why Docker could not start a container, if so. After such an error on a full disk, `docker ps` can still show it as up.
+start_error() {
+  docker inspect -f '{{.State.Error}}' "$1" 2> /dev/null | grep .
 }
 
 is_running() {
@@ -440,17 +473,17 @@ step_packages() {
   if is_installed apt-get; then
     # Completes an installation that a power loss interrupted.
     dpkg --configure -a || true
-    if is_installed docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+    if is_installed chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
       return
     fi
     timeout 5m apt-get -qq update
     # apt also fails if it can't configure one of the profile's packages.
-    apt-get -qyf install curl git nvme-cli xfsprogs || is_installed git mkfs.xfs nvme
+    apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || is_installed chattr git mkfs.xfs nvme
     is_installed dockerd || apt-get -qy install docker.io
     # Since Debian 13 the client is a separate package, which docker.io only recommends.
     is_installed docker || apt-get -qy install docker-cli
-  elif ! is_installed cmp dockerd git mkfs.xfs nvme; then
-    yum_install diffutils docker git nvme-cli xfsprogs
+  elif ! is_installed chattr cmp dockerd git mkfs.xfs nvme; then
+    yum_install diffutils docker e2fsprogs git nvme-cli xfsprogs
   fi
 }
 
@@ -574,12 +607,13 @@ step_start() {
 
 # Waits until the broker responds as a member of the cluster.
 step_verify() {
-  until list_brokers; do
-    if ((SECONDS >= 90)); then
-      fail "this broker did not respond in time." ${PEERS+Check that a majority of the quorum is up.} "$(check_container broker)"
-    fi
-    sleep 5
-  done
+  retry 90 is_broker_up || fail "this broker did not respond in time. $(check_container broker)"
+}
+
+# Kafka's tool would compete with the starting broker for the CPU, so try the port first.
+is_broker_up() {
+  require_docker
+  connect "${BOOTSTRAP%% *}" true docker exec broker && list_brokers
 }
 
 # Starts the companion services. If you run this step, it also applies an edit of the broker.
@@ -622,7 +656,7 @@ step_checkout() {
     rm -rf $repo.new
     git init -q $repo.new
     cd $repo.new || exit
-    check_out_commit || fail "git fetch failed."
+    check_out_commit || back_off || fail "git fetch failed."
     sync
     mv $repo.new $repo
   fi
@@ -636,7 +670,7 @@ step_checkout() {
 
 # This file exists from the time that the data volume is full until it has free space again. It lists the containers to start then.
 FULL_MARKER=$RUN/full
-FULL_MESSAGE="$MOUNT is full. Enlarge the volume. Or stop the producers, delete $MOUNT/reserve, and shorten the retention."
+FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
 
 # Grows XFS to fill an enlarged volume, keeps the reserve, and stops Kafka before the volume is full. Docker would restart it there,
 # and Kafka 4 empties a segment if a write fails during recovery (LogLoader.recoverLog).
@@ -647,6 +681,7 @@ step_room() {
   has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
   if has_free_space; then
     restart_stopped
+    restart_failed
   elif (($(measure avail "$MOUNT") >= 8)); then
     # ZooKeeper and controllers write little, so the quorum stays up while 8 MiB are left.
     stop_for_space TERM broker
@@ -698,11 +733,27 @@ restart_stopped() {
   rm -f $FULL_MARKER
 }
 
+# Docker gives up if it can't restart a crashed container, as on a full root volume. This starts those once there is space again.
+restart_failed() {
+  local name
+  if (($(measure avail /) < 64)); then
+    touch $RUN/root-full
+  elif [ -e $RUN/root-full ] && is_docker_active && systemctl -q is-active kafka-node; then
+    rm $RUN/root-full
+    for name in $(docker ps -a -q); do
+      if start_error "$name"; then
+        docker restart "$name" || true
+      fi
+    done
+  fi
+}
+
 # show_status [--json]: prints the node's status, and succeeds if no problem is found.
 show_status() {
-  local brokers is_up=true problems text
-  brokers=$(list_brokers) || is_up=false
-  problems=$(find_problems $is_up 2>&1) || true
+  local replies brokers is_up=true problems text
+  replies=$(ask_brokers) || true
+  brokers=$(list_brokers "$replies") || is_up=false
+  problems=$(find_problems $is_up "$replies" 2>&1) || true
   text=$(print_status "$brokers" "$problems" 2>&1) || true
   if [ "$1" = --json ]; then
     print_json $is_up "$brokers" "$text"
@@ -737,22 +788,19 @@ print_status() {
   journalctl -b -t kafka-node -n 20
 }
 
-# find_problems IS_UP: prints a line for each problem.
+# find_problems IS_UP REPLIES: prints a line for each problem.
 find_problems() {
-  local name
+  local name partitions
   list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
-  if (($(measure pcent /) >= 90)); then
-    echo "/ is full. Enlarge the volume."
-  fi
+  check_usage /
   check_file_system
   # Docker waits for the data volume, and with `identity: volume` the node has no host name until then.
   if ! mountpoint -q "$MOUNT"; then
     echo "$MOUNT is not mounted yet."
     return
   fi
-  if (($(measure pcent "$MOUNT") >= 90)); then
-    echo "$FULL_MESSAGE"
-  fi
+  has_free_space || echo "$FULL_MESSAGE"
+  check_usage "$MOUNT"
   require_docker
   check_host_name
   sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do
@@ -765,8 +813,16 @@ find_problems() {
   fi
   {
     check_quorum
-    topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown"
+    echo "$2" | sed -En 's/.*\(id: ([0-9]*) .*-> ERROR.*/broker \1 is registered, but does not respond/p'
+    partitions=$(topics --describe 2> /dev/null) || echo "partitions are unknown"
+    echo "$partitions" | count_under_replicated
   } | sed 's/$/. Do not restart or replace a running broker./'
+}
+
+check_usage() {
+  if (($(measure pcent "$1") >= 90)); then
+    echo "$1 is $(measure pcent "$1")% used. Enlarge the volume."
+  fi
 }
 
 # Reports a host name that resolves to nothing, or to the previous instance. A public address does not appear on the instance's
@@ -783,13 +839,13 @@ check_host_name() {
 
 check_container() {
   local status
-  status=$(docker ps -a -f "name=^$1$" --format '{{.Status}}')
+  status=$(start_error "$1" || docker ps -a -f "name=^$1$" --format '{{.Status}}')
   if is_healthy "$1" "$status"; then
     return
   fi
   # Status 137 is SIGKILL. Docker doesn't restart a container that it has killed itself, so the kernel probably did.
   if [[ $status = 'Restarting (137)'* ]]; then
-    status+='. Probably out of memory: use a smaller heap or a larger instance.type.'
+    status+='. Probably out of memory.'
   fi
   echo "container $1 is not up: ${status:-missing}"
 }

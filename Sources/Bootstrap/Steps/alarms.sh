@@ -26,7 +26,7 @@ count_partitions() {
   lagging=$(topics --describe | count_under_replicated) || return
   for metric in unavailable:Offline under-min-isr:UnderMinIsr under-replicated:UnderReplicated; do
     if [ "$lagging" ]; then
-      count=$(topics --describe "--${metric%:*}-partitions" | count_under_replicated | cut -d ' ' -f 1) || return
+      count=$(topics --describe "--${metric%:*}-partitions" | sed -n '/Partition: /p' | wc -l) || return
     fi
     echo "MetricName=${metric#*:}Partitions,Value=${count:-0}"
   done

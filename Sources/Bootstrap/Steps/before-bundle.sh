@@ -8,6 +8,7 @@ if [ ! -e /etc/kafka-node/bundle.sh ]; then
   stop_containers() { :; }
   stop_at_shutdown() { :; }
   # What status.sh calls, if that is in the user-data.
+  ask_brokers() { :; }
   list_brokers() { false; }
   is_docker_active() { false; }
   measure() { echo 0; }

@@ -6,12 +6,14 @@ start_temporary_controller() {
   chattr -i "$MOUNT/kafka-data"
   if ! is_running controller; then
     stop_temporary_controller
-    compose run -d --name controller --service-ports --use-aliases -e KAFKA_PROCESS_ROLES=controller \
-      -e "KAFKA_LISTENERS=$CONTROLLER_LISTENERS" broker env -u KAFKA_ADVERTISED_LISTENERS /etc/confluent/docker/run
+    compose run -d --entrypoint env --name controller --service-ports --use-aliases -e KAFKA_PROCESS_ROLES=controller \
+      -e "KAFKA_LISTENERS=$CONTROLLER_LISTENERS" broker \
+      env -u KAFKA_ADVERTISED_LISTENERS -u KAFKA_EARLY_START_LISTENERS /etc/confluent/docker/run
   fi
 }
 
 stop_temporary_controller() {
+  [ "${CONTROLLER_LISTENERS-}" ] || return 0
   docker stop controller || true
   docker rm controller || true
 } &> /dev/null

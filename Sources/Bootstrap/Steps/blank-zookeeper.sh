@@ -1,5 +1,8 @@
 #!/bin/bash
-# True if this node's server is in a quorum that no broker has used. ZooKeeper itself has at most 5 znodes, and Kafka adds about 20.
+# True if this node's server is in a quorum that has no topic. ZooKeeper itself has at most 5 znodes, and a broker adds about 20.
 is_new_cluster() {
-  ask_zookeeper | grep -x 'Node count: [1-5]'
+  local count
+  count=$(ask_zookeeper | grep -oP 'Node count: \K\d+') || return
+  ((count <= 5)) || IN_CONTAINER='docker exec zookeeper' tool timeout 50 zookeeper-shell \
+    "localhost:$(docker exec zookeeper printenv ZOOKEEPER_CLIENT_PORT)" ls /brokers/topics | grep -xF '[]'
 }

@@ -1,16 +1,28 @@
 #!/bin/bash
-# A broker that has lost its data is still in the in-sync replicas (ISR) that the quorum has stored. Kafka can then elect it as the
-# leader, and the other replicas truncate their logs to match its empty log (KIP-966). These functions hold such a broker back.
+# A broker that has lost records is still in the in-sync replicas (ISR) that the quorum has stored. Kafka can then elect it as the
+# leader, and the other replicas truncate their logs to match its log (KIP-966). These functions hold back a broker whose volume is
+# blank, or is a copy from a snapshot.
 
 # A broker creates this file before it first registers. A controller does not create it.
 has_data() {
   [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
 }
 
-# Kafka can't start in an immutable directory. This also runs before Docker starts, which would restart a previous volume's broker.
+# Prints the id of the mounted volume, or nothing on a Xen instance.
+volume_id() {
+  volume_serial "$(findmnt -no SOURCE "$MOUNT")" || true
+}
+
+# False for a copy, whose .volume-id names another volume. If either id is unknown, the volume counts as the original.
+has_own_data() {
+  has_data && ! grep -qsv "$(volume_id)" "$MOUNT/.volume-id"
+}
+
+# Kafka can't create its lock file in an immutable directory. This also runs before Docker restarts a previous volume's broker.
 lock_if_blank() {
-  if ! has_data; then
+  if ! has_own_data; then
     step_directories
+    rm -f "$MOUNT/kafka-data/.lock"
     chattr +i "$MOUNT/kafka-data"
   fi
 }
@@ -18,7 +30,7 @@ lock_if_blank() {
 # Returns when the broker can start. ZooKeeper or the controller starts first, because the quorum may need it.
 wait_if_blank() {
   local name
-  if ! has_data; then
+  if ! has_own_data; then
     lock_if_blank
     pull_images broker
     docker stop broker
@@ -27,67 +39,109 @@ wait_if_blank() {
     done
     start_temporary_controller # with blank-combined
     wait_for_cluster
-    stop_temporary_controller # with blank-combined
   fi
+  stop_temporary_controller # with blank-combined
+  volume_id > "$MOUNT/.volume-id"
+  sync "$MOUNT/.volume-id"
   chattr -i "$MOUNT/kafka-data"
 }
 
-# Asks the brokers first, because one that is still up knows the partitions even if blank voters have formed a new quorum.
+# The functions that this calls share its variables: the `brokers` that respond, their `partitions`, and the `others` at risk.
 wait_for_cluster() {
-  local deadline=$((SECONDS + 60))
-  until [ "$(ask_peers list_brokers)" ]; do
-    if is_new_cluster; then
-      return
+  local brokers='' partitions='' others=''
+  if ! retry 60 find_cluster && ! find_brokers; then
+    # If no other broker even listens, a copy is taken for a restore of the whole cluster.
+    if ! has_data || is_peer_listening; then
+      fail_as_waiting
     fi
-    ((SECONDS < deadline)) || fail_as_blank "no other broker responds"
+  elif [ "$brokers" ]; then
+    # Check twice, because a new controller sends the brokers their list before the partitions (onControllerFailover in Kafka).
+    retry 30 check_partitions || fail_as_blank
     sleep 3
-  done
-  # Check twice, because a new controller sends the brokers their list before the partitions (onControllerFailover in Kafka).
-  check_partitions
-  sleep 3
-  check_partitions
+    check_partitions || fail_as_blank
+  fi
+}
+
+# Asks the brokers first, because one that is still up knows the partitions even if blank voters have formed a new quorum. Trying
+# their ports saves a container and a JVM.
+find_cluster() {
+  { is_peer_listening && find_brokers; } || is_new_cluster
+}
+
+is_peer_listening() {
+  [ "$(list_unreachable "${PEERS%% *}")" != "${PEERS%% *}" ]
+}
+
+find_brokers() {
+  brokers=$(ask_peers list_brokers) || [ "$brokers" ]
+}
+
+# list_unreachable HOST:PORT,...
+list_unreachable() {
+  local name
+  for name in ${1//,/ }; do
+    connect "$name" true || echo "$name"
+  done | paste -sd ,
 }
 
 # Runs a function whose Kafka tools ask the other brokers, from a temporary container.
 ask_peers() {
-  BOOTSTRAP=$PEERS IN_CONTAINER='compose run --rm --no-deps -T broker' "$@"
-}
-
-list_partitions() {
-  ask_peers topics --describe || fail_as_blank "no other broker responds"
+  BOOTSTRAP=$PEERS IN_CONTAINER='compose run --rm --no-deps -T --entrypoint env broker' "$@"
 }
 
 NO_LEADER='Leader: (-1|none)'
 
 # Fails if this broker could become the leader of a partition that has a replica on a broker that is not lost.
 check_partitions() {
-  local partitions others has_this="[0-9,]*\b$BROKER_ID\b"
-  partitions=$(list_partitions)
-  others=$(sed -En "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" <<< "$partitions" | list_other_replicas "${LOST-}")
+  local has_this="[0-9,]*\b$BROKER_ID\b"
+  partitions=$(ask_peers topics --describe) || return
+  others=$(list_other_replicas "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" "${LOST-}")
   # The runner and `elect-leaders` can check at the same time. If one has started the broker, it is rightly in the ISR.
-  [ -z "$others" ] || has_data || fail_as_blank "would erase the replicas on broker $others"
+  [ -z "$others" ] || has_own_data
 }
 
-# list_other_replicas BROKERS: reads partitions, and prints the brokers that have their replicas, except BROKERS and this one.
+# list_other_replicas SED_SCRIPT BROKERS: prints the brokers with a replica of the selected partitions, except BROKERS and this one.
 list_other_replicas() {
-  local id
-  for id in $(grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
-    has_word "$BROKER_ID $1" "$id" || echo "$id"
+  local name
+  for name in $(sed -En "$1" <<< "$partitions" | grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
+    has_word "$BROKER_ID $2" "$name" || echo "$name"
   done | xargs
 }
 
+# Prints the brokers that are down, and could end an outage of their partitions by returning.
+list_awaited() {
+  list_other_replicas "/$NO_LEADER/p" "${LOST-} $brokers"
+}
+
+fail_as_waiting() {
+  local down
+  restart_if_unregistered # with registration
+  down=$(list_unreachable "${PEER_VOTERS-}")
+  fail "waiting for ${down:-${PEERS%% *}}. Check its instance, DNS record and port."
+}
+
+# Advises an election only if no waiting can help, and not within `elect-leaders`, which sets LOST.
 fail_as_blank() {
-  fail "this broker has no data, and $1. Start the other brokers, or attach its old volume instead." \
-    "If it is lost, continue from the other replicas: sudo kafka-node elect-leaders"
+  local state='no data' advice='Start the other brokers.'
+  [ "$others" ] || fail_as_waiting
+  if has_data; then
+    state='a copy of its volume'
+  fi
+  if find_brokers && [[ ! -v LOST && $partitions =~ $NO_LEADER && -z $(list_awaited) ]]; then
+    advice='Attach its own volume instead. If it is lost: sudo kafka-node elect-leaders'
+  fi
+  fail "this broker has $state, and would erase the replicas on broker $others. $advice"
 }
 
 # elect-leaders [BROKER...]: gives up the records that only this broker and the named ones had, and starts this broker.
 step_elect-leaders() {
   local LOST=$* brokers partitions down
-  brokers=$(ask_peers list_brokers) || true
-  if [ "$brokers" ]; then
-    partitions=$(list_partitions)
-    down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_other_replicas "$LOST $brokers")
+  if [[ $LOST = *[!0-9\ ]* ]] || has_word "$LOST" "$BROKER_ID"; then
+    fail "name only other brokers, by id."
+  fi
+  if find_brokers; then
+    partitions=$(ask_peers topics --describe)
+    down=$(list_awaited)
     [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
     ask_peers elect_unclean
   fi

@@ -7,7 +7,7 @@ start_docker() {
   if ! docker compose version; then
     # Copy the Compose plugin out of its image, without starting the container.
     mkdir -p $plugins
-    name=$(timeout 5m docker create "$COMPOSE_IMAGE" none)
+    name=$(timeout 5m docker create "$COMPOSE_IMAGE" none) || back_off
     docker cp "$name:/docker-compose" $plugins
     docker rm "$name"
   fi
@@ -21,12 +21,17 @@ compose() {
 
 # Docker waits forever for a stalled download, so end it. The step is then retried.
 compose_up() {
-  timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@"
+  timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@" || back_off
 }
 
 # Starts nothing. Without --no-recreate, this would leave an edited broker stopped.
 pull_images() {
   compose_up --no-start --no-recreate "$@"
+}
+
+# Prints why Docker could not start a container, if so. After such an error on a full disk, `docker ps` can still show it as up.
+start_error() {
+  docker inspect -f '{{.State.Error}}' "$1" 2> /dev/null | grep .
 }
 
 is_running() {

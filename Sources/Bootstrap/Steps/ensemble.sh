@@ -1,7 +1,9 @@
 #!/bin/bash
-# Each node checks its own ZooKeeper server. On a node without one, a lost quorum makes the partitions unknown.
+# Checks every ZooKeeper server.
 check_ensemble() {
-  if is_running zookeeper && [[ $(ask_zookeeper) != *Mode* ]]; then
-    echo "ZooKeeper is not in a quorum"
-  fi
+  local name script='echo srvr >&3 && grep -q Mode <&3'
+  if check_tls_server; then script=true; fi # with ensemble-tls
+  for name in $(docker exec broker printenv KAFKA_ZOOKEEPER_CONNECT | tr , ' '); do
+    connect "$name" "$script" docker exec broker || echo "ZooKeeper at $name is not in a quorum"
+  done
 }

@@ -1,9 +1,14 @@
 #!/bin/bash
-# Prints the ids of the brokers that respond. Succeeds if the local broker is among them.
+# Prints the reply of each registered broker, or ERROR.
+ask_brokers() {
+  tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null
+}
+
+# list_brokers [REPLIES]: prints the ids of the brokers that respond. Succeeds if the local broker is among them.
+# shellcheck disable=SC2120  # only `kafka-node status` passes the replies
 list_brokers() {
   local ids
-  ids=$(tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-    sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
+  ids=$(echo "${1-$(ask_brokers)}" | sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
   echo "$ids"
   [[ " $ids " = *" ${BROKER_ID:-none} "* ]]
 }
@@ -15,9 +20,13 @@ count_under_replicated() {
       all++
       replicas = split($5, ids, ",")
       in_sync = split(substr($6, 6), ids, ",")
-      if ($4 !~ /Leader: [0-9]/ || in_sync < replicas) lagging++
+      if ($4 !~ /Leader: [0-9]/) offline++
+      else if (in_sync < replicas) lagging++
     }
-    END { if (lagging) print lagging " of " all " partitions are under-replicated" }'
+    END {
+      if (offline) print offline " of " all " partitions have no leader"
+      if (lagging) print lagging " of " all " partitions are under-replicated"
+    }'
 }
 
 topics() {

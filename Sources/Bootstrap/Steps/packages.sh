@@ -4,17 +4,17 @@ step_packages() {
   if is_installed apt-get; then
     # Completes an installation that a power loss interrupted.
     dpkg --configure -a || true
-    if is_installed docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+    if is_installed chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
       return
     fi
     timeout 5m apt-get -qq update
     # apt also fails if it can't configure one of the profile's packages.
-    apt-get -qyf install curl git nvme-cli xfsprogs || is_installed git mkfs.xfs nvme
+    apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || is_installed chattr git mkfs.xfs nvme
     is_installed dockerd || apt-get -qy install docker.io
     # Since Debian 13 the client is a separate package, which docker.io only recommends.
     is_installed docker || apt-get -qy install docker-cli
-  elif ! is_installed cmp dockerd git mkfs.xfs nvme; then
-    yum_install diffutils docker git nvme-cli xfsprogs
+  elif ! is_installed chattr cmp dockerd git mkfs.xfs nvme; then
+    yum_install diffutils docker e2fsprogs git nvme-cli xfsprogs
   fi
 }
 

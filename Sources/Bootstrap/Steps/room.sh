@@ -1,7 +1,7 @@
 #!/bin/bash
 # This file exists from the time that the data volume is full until it has free space again. It lists the containers to start then.
 FULL_MARKER=$RUN/full
-FULL_MESSAGE="$MOUNT is full. Enlarge the volume. Or stop the producers, delete $MOUNT/reserve, and shorten the retention."
+FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
 
 # Grows XFS to fill an enlarged volume, keeps the reserve, and stops Kafka before the volume is full. Docker would restart it there,
 # and Kafka 4 empties a segment if a write fails during recovery (LogLoader.recoverLog).
@@ -12,6 +12,7 @@ step_room() {
   has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
   if has_free_space; then
     restart_stopped
+    restart_failed
   elif (($(measure avail "$MOUNT") >= 8)); then
     # ZooKeeper and controllers write little, so the quorum stays up while 8 MiB are left.
     stop_for_space TERM broker
@@ -61,4 +62,19 @@ restart_stopped() {
     fi
   done
   rm -f $FULL_MARKER
+}
+
+# Docker gives up if it can't restart a crashed container, as on a full root volume. This starts those once there is space again.
+restart_failed() {
+  local name
+  if (($(measure avail /) < 64)); then
+    touch $RUN/root-full
+  elif [ -e $RUN/root-full ] && is_docker_active && systemctl -q is-active kafka-node; then
+    rm $RUN/root-full
+    for name in $(docker ps -a -q); do
+      if start_error "$name"; then
+        docker restart "$name" || true
+      fi
+    done
+  fi
 }

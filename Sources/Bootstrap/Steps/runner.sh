@@ -6,6 +6,7 @@ STATES=$RUN/steps
 
 # Implements kafka-node-boot.service: repeats the steps until all are done.
 boot_until_done() {
+  local delay=30
   # Flush the files that cloud-init wrote, so that they survive a power loss.
   sync
   systemctl --no-block start kafka-room
@@ -19,12 +20,16 @@ boot_until_done() {
   # systemd counts SIGTERM as a successful exit, and would not restart the loop (systemd.service(5), Restart=).
   trap 'exit 1' TERM
   until run_steps; do
-    sleep 30
-    # The git server may be blocked for good, so try that less often.
-    if grep -qs ^optional $STATES/checkout; then
-      sleep 90
-    fi
+    rm $RUN/back-off 2> /dev/null || delay=30
+    sleep $delay
+    delay=$((delay < 480 ? delay * 2 : delay))
   done
+}
+
+# Fails, and makes the runner wait twice as long as before, up to 8 minutes. A registry counts failed pulls towards its rate limit.
+back_off() {
+  touch $RUN/back-off
+  return 1
 }
 
 # Implements `kafka-node boot`: takes over from the service for one attempt.
@@ -94,4 +99,5 @@ list_steps() {
       echo "$step:$(< "$STATES/$step")"
     fi
   done
+  list_failed_scripts # with failed-scripts
 }

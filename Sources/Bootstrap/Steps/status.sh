@@ -1,9 +1,10 @@
 #!/bin/bash
 # show_status [--json]: prints the node's status, and succeeds if no problem is found.
 show_status() {
-  local brokers is_up=true problems text
-  brokers=$(list_brokers) || is_up=false
-  problems=$(find_problems $is_up 2>&1) || true
+  local replies brokers is_up=true problems text
+  replies=$(ask_brokers) || true
+  brokers=$(list_brokers "$replies") || is_up=false
+  problems=$(find_problems $is_up "$replies" 2>&1) || true
   text=$(print_status "$brokers" "$problems" 2>&1) || true
   if [ "$1" = --json ]; then
     print_json $is_up "$brokers" "$text"
@@ -39,22 +40,19 @@ print_status() {
   journalctl -b -t kafka-node -n 20
 }
 
-# find_problems IS_UP: prints a line for each problem.
+# find_problems IS_UP REPLIES: prints a line for each problem.
 find_problems() {
-  local name
+  local name partitions
   list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
-  if (($(measure pcent /) >= 90)); then
-    echo "/ is full. Enlarge the volume."
-  fi
+  check_usage /
   check_file_system
   # Docker waits for the data volume, and with `identity: volume` the node has no host name until then.
   if ! mountpoint -q "$MOUNT"; then
     echo "$MOUNT is not mounted yet."
     return
   fi
-  if (($(measure pcent "$MOUNT") >= 90)); then
-    echo "$FULL_MESSAGE"
-  fi
+  has_free_space || echo "$FULL_MESSAGE"
+  check_usage "$MOUNT"
   require_docker
   check_certificates # with renewal
   check_host_name
@@ -69,8 +67,17 @@ find_problems() {
   {
     check_ensemble # with ensemble
     check_quorum # with quorum
-    topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown"
+    echo "$2" | sed -En 's/.*\(id: ([0-9]*) .*-> ERROR.*/broker \1 is registered, but does not respond/p'
+    partitions=$(topics --describe 2> /dev/null) || echo "partitions are unknown"
+    echo "$partitions" | count_under_replicated
+    check_elections "$partitions" # with unclean-setting
   } | sed 's/$/. Do not restart or replace a running broker./'
+}
+
+check_usage() {
+  if (($(measure pcent "$1") >= 90)); then
+    echo "$1 is $(measure pcent "$1")% used. Enlarge the volume."
+  fi
 }
 
 # Reports a host name that resolves to nothing, or to the previous instance. A public address does not appear on the instance's
@@ -87,13 +94,13 @@ check_host_name() {
 
 check_container() {
   local status
-  status=$(docker ps -a -f "name=^$1$" --format '{{.Status}}')
+  status=$(start_error "$1" || docker ps -a -f "name=^$1$" --format '{{.Status}}')
   if is_healthy "$1" "$status"; then
     return
   fi
   # Status 137 is SIGKILL. Docker doesn't restart a container that it has killed itself, so the kernel probably did.
   if [[ $status = 'Restarting (137)'* ]]; then
-    status+='. Probably out of memory: use a smaller heap or a larger instance.type.'
+    status+='. Probably out of memory.'
   fi
   echo "container $1 is not up: ${status:-missing}"
 }

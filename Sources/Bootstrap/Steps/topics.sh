@@ -10,7 +10,7 @@ step_topics() {
     return
   fi
   # Wait up to 10 minutes for all brokers. Kafka places replicas only on brokers that are up, and never moves them afterwards.
-  if [ "$(find "$STATES/verify" -mmin -10 2> /dev/null)" ] && (($(list_brokers | wc -w) < BROKER_COUNT)); then
+  if [ "$(find "$STATES/verify" -mmin -10 2> /dev/null)" ] && ! retry 90 are_all_brokers_up; then
     fail "waiting up to 10 minutes for all $BROKER_COUNT brokers."
   fi
   existing=$(topics --list)
@@ -22,4 +22,8 @@ step_topics() {
     fi
   done <<< "$new"
   [ -z "$failed" ] || fail "could not create these topics:$failed. Are enough brokers up?"
+}
+
+are_all_brokers_up() {
+  (($(list_brokers | wc -w) >= BROKER_COUNT))
 }

@@ -1,10 +1,11 @@
 #!/bin/bash
 # Waits until the broker responds as a member of the cluster.
 step_verify() {
-  until list_brokers; do
-    if ((SECONDS >= 90)); then
-      fail "this broker did not respond in time." ${PEERS+Check that a majority of the quorum is up.} "$(check_container broker)"
-    fi
-    sleep 5
-  done
+  retry 90 is_broker_up || fail "this broker did not respond in time. $(check_container broker)"
+}
+
+# Kafka's tool would compete with the starting broker for the CPU, so try the port first.
+is_broker_up() {
+  require_docker
+  connect "${BOOTSTRAP%% *}" true docker exec broker && list_brokers
 }

@@ -204,36 +204,6 @@ package struct ShellCommand {
     return runs("rm") && dataPaths.contains { has($0, "\($0)/", "\($0)/*") }
   }
 
-  /// Whether the command creates a file system or a partition table, or overwrites a device.
-  package var formatsDisk: Bool {
-    !handlesOnlyFiles
-      && (runs("mke2fs", "wipefs", "pvcreate", "parted", "sfdisk", "sgdisk", "cryptsetup", "blkdiscard", "shred")
-        || programs.contains { $0.prefix(before: ".") == "mkfs" } || runs("dd") && has("of"))
-  }
-
-  /// Whether the command mounts or unmounts something, now or at later boots.
-  package var mounts: Bool {
-    !handlesOnlyFiles && runs("mount", "umount", "mkswap") || has("/etc/fstab", ">>/etc/fstab") || file == "/etc/fstab"
-  }
-
-  /// Whether the command may create or change a path that begins with `prefix`, which is in lowercase.
-  package func writes(to prefix: String) -> Bool {
-    let createsFiles: Bool = runs("mkdir", "touch", "tee", "cp", "mv", "ln", "install", "curl", "wget", "tar", "unzip")
-    return file?.bytewise.hasPrefix(prefix) == true
-      || zip([""] + words, words).contains { previous, word in
-        word.bytewise.contains(">\(prefix)")
-          || word.bytewise.hasPrefix(prefix) && (createsFiles || previous.bytewise.hasSuffix(">"))
-      }
-  }
-
-  package var reboots: Bool {
-    let verbs: [String] = ["reboot", "shutdown", "poweroff", "halt"]
-    return file == nil && !has("-c")
-      && (verbs.contains(program ?? "")
-        || ["systemctl", "nohup", "exec"].contains(program) && verbs.contains(where: programs.contains)
-        || program == "init" && has("0", "6"))
-  }
-
   /// Whether the command moves the committed offsets of a group.
   package var resetsOffsets: Bool {
     has("--reset-offsets") && has("--execute") || has("--delete-offsets")

@@ -16,8 +16,8 @@ package struct Packing: Sendable {
   /// All packings, in order of preference.
   package static let all: [Packing] =
     [
-      text, Packing(.text, .otherFiles), Packing(.text, .otherFiles, usesZopfli: true),
-      Packing(.text, .composeFiles), Packing(.text, .composeFiles, usesZopfli: true),
+      text, Packing(.text, .otherFiles),
+      Packing(.text, .composeFiles), Packing(.text, .composeFiles, isLastOfForm: true),
     ] + compressed(with: nil) + BundleContent.allCases.flatMap(compressed)
 
   package static let text: Packing = Packing(.text, .code)
@@ -26,20 +26,21 @@ package struct Packing: Sendable {
   package let shrunk: Shrunk
   /// The content that nodes download; nil unless the form is `bundle`.
   package let bundle: BundleContent?
-  package let usesZopfli: Bool
+  /// Whether the form would change next. The header then leaves its advice to the README, and zopfli compresses what needs it.
+  package let isLastOfForm: Bool
 
-  private init(_ form: UserDataForm, _ shrunk: Shrunk, bundle: BundleContent? = nil, usesZopfli: Bool = false) {
+  private init(_ form: UserDataForm, _ shrunk: Shrunk, bundle: BundleContent? = nil, isLastOfForm: Bool = false) {
     self.form = form
     self.shrunk = shrunk
     self.bundle = bundle
-    self.usesZopfli = usesZopfli
+    self.isLastOfForm = isLastOfForm
   }
 
   private static func compressed(with bundle: BundleContent?) -> [Packing] {
     let form: UserDataForm = bundle == nil ? .gzip : .bundle
     return [
       Packing(form, .nothing, bundle: bundle), Packing(form, .code, bundle: bundle),
-      Packing(form, .code, bundle: bundle, usesZopfli: true),
+      Packing(form, .code, bundle: bundle, isLastOfForm: true),
     ]
   }
 }
@@ -58,6 +59,11 @@ package enum BundleContent: Sendable, CaseIterable {
 
 extension Cluster {
   package var bundle: BundleContent? { packing.bundle }
+
+  /// Whether the end of support.sh writes node.env, which compresses best. That is too late for a script of the user's that reads it.
+  package var hasSettingsInSupport: Bool {
+    packing.shrunk >= .otherFiles && !ownFiles.contains { isBootScript($0.path) }
+  }
 
   /// Whether a new instance needs the bundle before it can start Kafka.
   package var waitsForBundle: Bool { bundle != nil && bundle != .monitoring }

@@ -74,6 +74,7 @@ struct Resolver {
       commit: commit,
       packages: profile.cloudConfig.packages,
       cloudConfig: profile.cloudConfig.others,
+      hasScripts: profile.cloudConfig.hasScripts,
       previousCommands: carryover.commands,
       data: dataVolume,
       network: network,

@@ -30,7 +30,7 @@ package enum CloudFormation {
     /// `userData` has one document per Auto Scaling group, in order.
     package init(of stack: Stack, userData: [[UInt8]], asGzip: Bool) {
       let cluster = stack.cluster
-      let documents = documents(userData, asGzip: asGzip, usesZopfli: cluster.packing.usesZopfli)
+      let documents = documents(userData, asGzip: asGzip, usesZopfli: cluster.packing.isLastOfForm)
       excessIfSplit = documents.excessIfSplit
       let resources = resources(of: stack, userData: documents.ofLaunches)
       let head: Mapping = [

@@ -31,9 +31,9 @@ extension ClusterReadme {
   static func lostVolume(of cluster: Cluster) -> String {
     if !cluster.holdsBlankBrokers { return "" }
     return """
-      A broker with a blank volume copies its partitions from the others. While a partition has no other leader, the broker would erase it, so \
-      its node waits, and `sudo kafka-node status` says so. Start the other nodes. If it still waits, stop the instance and attach the old \
-      volume in place of the blank one. If that volume is lost, run `sudo kafka-node elect-leaders` on the node, which gives up the records \
+      Give a broker its own volume or a blank one, **never a snapshot**. With a blank volume, it copies its partitions from the others. While it \
+      could erase their replicas instead, its node waits, and `sudo kafka-node status` says so. Start the other nodes. If it still waits, give it its own \
+      volume in place of the blank one (docs/recover.md). If that is lost, run `sudo kafka-node elect-leaders` on the node, which gives up the records \
       that the newly elected replicas lack.
 
       **Start the nodes that have data first.** A blank node can form a quorum with one that has stale metadata, and a majority of \

@@ -138,7 +138,7 @@ package enum ClusterReadme {
       | --- | --- | --- | --- | --- | --- |
       \(rows.joined(separator: "\n"))
 
-      To see what a node does at boot, read its `user-data.yaml` and `support.sh`. A failed step is retried every 30 seconds; `./cluster.sh status` and the \
+      To see what a node does at boot, read its `user-data.yaml` and `support.sh`. A failed step is retried; `./cluster.sh status` and the \
       EC2 system log show which one.
       """
   }
@@ -157,13 +157,18 @@ package enum ClusterReadme {
     let compose: String =
       cluster.packing.shrunk < .composeFiles
       ? "" : "\n    decode /etc/kafka-node/\(composeName).yml | diff - DIRECTORY/\(broker)/docker-compose.yml"
-    let settings: String = cluster.packing.shrunk < .otherFiles ? "" : "\n    decode /etc/kafka-node/node.env"
+    let settingsLine: String = "/stdin .etc.kafka-node.node.env/"
+    let onlyCode: String = cluster.hasSettingsInSupport ? " | sed '\(settingsLine),$d'" : ""
+    let source: String = cluster.hasSettingsInSupport ? "support.sh | sed -n '\(settingsLine),$p'" : "node.env"
+    let settings: String =
+      cluster.packing.shrunk < .otherFiles
+      ? "" : "\n\nThis prints the node's settings:\n\n    decode /etc/kafka-node/\(source)"
     return (encodings[0].isCompressed ? "\(ofGzip)\n\n" : "") + """
       To fit EC2's limit, some files in the user-data are encoded. `decode` prints one, and `diff` prints nothing if it matches its readable \
       copy. [`support.sh`](support.sh) has the boot steps, their safety checks and the systemd units.
 
           decode() { sed -n "\\|^- path: $1\\$|,/^  content/s/^  content: //p" \(file).yaml | base64 --decode | gunzip; }
-          decode /etc/kafka-node/support.sh | diff - <(sed -E 's/^ +//; /^(#|$)/d' DIRECTORY/support.sh)\(compose)\(settings)
+          decode /etc/kafka-node/support.sh\(onlyCode) | diff - <(sed -E 's/^ +//; /^(#|$)/d' DIRECTORY/support.sh)\(compose)\(settings)
       """
   }
 

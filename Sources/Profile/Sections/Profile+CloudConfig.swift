@@ -47,13 +47,14 @@ extension Profile {
     ///
     /// The user's `write_files` and `runcmd` entries are added to the generated ones.
     package let others: Mapping
+    package let hasScripts: Bool
   }
 }
 
 extension Reader {
   mutating func cloudConfig(in top: Object, mount: String) -> Profile.CloudConfig {
     guard !reportOtherFormat(top.mapping["cloud_config"]), let object = section("cloud_config", in: top) else {
-      return Profile.CloudConfig(packages: [], others: Mapping())
+      return Profile.CloudConfig(packages: [], others: Mapping(), hasScripts: false)
     }
     let system = top.mapping["instance"]?.mapping?["operating_system"]?.scalar.flatMap {
       OperatingSystem(rawValue: $0.text)
@@ -82,7 +83,11 @@ extension Reader {
       let isCommands = others.entries[index].key.bytewise.elementsEqual("runcmd")
       others.entries[index].value = others.entries[index].value.quotedForPyYAML(isText: isCommands)
     }
-    return Profile.CloudConfig(packages: packages, others: others)
+    return Profile.CloudConfig(
+      packages: packages,
+      others: others,
+      hasScripts: top.mapping["scripts"]?.sequence?.isEmpty == false
+    )
   }
 
   /// Rejects cloud-init's other user-data formats, such as scripts and MIME archives, and returns whether `node` is one.

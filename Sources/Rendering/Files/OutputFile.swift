@@ -74,9 +74,7 @@ extension Rendering {
   }
 
   private var gitAttributes: [OutputFile] {
-    let text: String =
-      "# CRLF would break the scripts, and can push the user-data over EC2's size limit.\n* text=auto eol=lf\n"
-    return hasOwnGitAttributes ? [] : [OutputFile(".gitattributes") { Array(text.utf8) }]
+    hasOwnGitAttributes ? [] : [OutputFile(GitAttributes.path) { GitAttributes.bytes }]
   }
 
   /// The large files that a draft need not commit.

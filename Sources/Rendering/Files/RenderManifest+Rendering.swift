@@ -74,7 +74,15 @@ extension Rendering {
       cluster.files(on: nodes.map(\.node)).map { ($0.path, $0.profileDependentContent) }
       + (cluster.isSecured ? [(Security.aclsPath, cluster.aclsFile)] : [])
     let files: [YAMLNode] = own.map { ["path": .string($0.0), "content": .string($0.1)] }
-    facts.add(files: files + (cluster.cloudConfig["write_files"]?.sequence ?? []))
+    // Version 0.7 normalized the white space of scripts, and a new version alone must not ask for new instances.
+    let userFiles: [YAMLNode] = (cluster.cloudConfig["write_files"]?.sequence ?? []).map { item in
+      guard var file: Mapping = item.mapping, cluster.isListedScript(file["path"]?.scalar?.text ?? "") else {
+        return item
+      }
+      file["content"] = item.decodedContent.map { .literal(String(decoding: $0.normalizedText, as: UTF8.self)) }
+      return YAMLNode(.mapping(file))
+    }
+    facts.add(files: files + userFiles)
     facts.add(userData: cluster.cloudConfig)
     return facts
   }

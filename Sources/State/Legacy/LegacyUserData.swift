@@ -7,7 +7,9 @@ import Text
 /// The size by which earlier versions chose between text and gzip. A profile without `user_data_form` keeps that choice.
 package enum LegacyUserData {
   /// The lines of node.env that version 0.6 did not write.
-  private static let laterVariables: [String] = ["PEERS", "QUORUM", "CONTROLLER_LISTENERS"].map { "    \($0)='" }
+  private static let laterVariables: [String] = ["PEERS", "PEER_VOTERS", "QUORUM", "CONTROLLER_LISTENERS"].map {
+    "    \($0)='"
+  }
 
   /// The size in bytes of the cluster's largest user-data as text, with the code of version 0.6.
   package static func textSize(of nodeGroups: [[RenderedNode]], in cluster: Cluster) -> Int {
@@ -33,6 +35,7 @@ package enum LegacyUserData {
     var names: Set<String> = UserData.partNames(of: nodes, in: cluster)
     // `claim` had its own version of that part.
     if cluster.claimsVolumes { names.remove("volume-check") }
+    if names.contains(StepFile.schemas.name) { names.insert("create-topic") }
     // Only compressing the text gives its exact size.
     let support: [UInt8] = LegacyFile.support.text.bytewise.split(separator: "==> ").flatMap { part -> [UInt8] in
       let name: String = String(part.prefix(before: "\n"))
@@ -40,7 +43,8 @@ package enum LegacyUserData {
     }
     // The bytes of YAML for the main script, the units, their commands and daemon.json, without the values in them.
     let plainFiles: [(size: Int, isPresent: Bool)] = [
-      (3_891, true), (362, names.contains("alarms")), (61, names.contains("leave")), (341, cluster.hasScripts),
+      (3_891, true), (362, names.contains(StepFile.alarms.name)), (61, names.contains(StepFile.leave.name)),
+      (341, cluster.hasScripts),
     ]
     let networks: ContainerNetworks = cluster.network.containers
     let values: String = "\(cluster.data.mount.value)\(networks.bridge)\(networks.composePool)"

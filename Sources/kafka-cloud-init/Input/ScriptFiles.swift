@@ -1,3 +1,4 @@
+import Bootstrap
 import Diagnostics
 import Profile
 import Text
@@ -7,6 +8,8 @@ import YAML
 enum ScriptFiles {
   /// The names on the node begin with two digits, which keep the order.
   private static let maxCount: Int = 99
+  /// The limit in bytes on all scripts together. To fit EC2's limit, more would have to shrink to a sixteenth.
+  private static let maxSize: Int = 16 * UserData.limit
 
   /// The profile with each script added to `cloud_config.write_files`, where the checks of the user's own files apply to it.
   ///
@@ -23,7 +26,10 @@ enum ScriptFiles {
       )
       return profile
     }
-    let files: [YAMLNode] = scripts.enumerated().compactMap { file(of: $1, number: $0 + 1, into: &diagnostics) }
+    var space: Int = maxSize
+    let files: [YAMLNode] = scripts.enumerated().compactMap {
+      file(of: $1, number: $0 + 1, space: &space, into: &diagnostics)
+    }
     let config: YAMLNode? = top["cloud_config"].flatMap { $0.scalar?.type == .null ? nil : $0 }
     guard var keys: Mapping = config == nil ? Mapping() : config?.mapping else { return profile }
     let own: YAMLNode? = keys["write_files"].flatMap { $0.scalar?.type == .null ? nil : $0 }
@@ -33,26 +39,45 @@ enum ScriptFiles {
     return profile.withContent(.mapping(top))
   }
 
-  private static func file(of script: YAMLNode, number: Int, into diagnostics: inout DiagnosticCollector) -> YAMLNode? {
-    guard let scalar = script.scalar, scalar.type == .string else { return nil }
+  private static func file(
+    of script: YAMLNode,
+    number: Int,
+    space: inout Int,
+    into diagnostics: inout DiagnosticCollector
+  ) -> YAMLNode? {
+    guard let scalar = script.scalar, scalar.type != .null else { return nil }
     // With `extends`, the entry's source is the profile that lists it. For `--set`, its name has no directory.
-    let source: String = script.location?.source.name ?? ""
-    let directory: Substring = source.utf8.lastIndex(of: UInt8(ascii: "/")).map { source[...$0] } ?? "./"
+    let profile: String = script.location?.source.name ?? ""
+    let directory: Substring = profile.utf8.lastIndex(of: UInt8(ascii: "/")).map { profile[...$0] } ?? "./"
     let path: String = scalar.text.bytewise.hasPrefix("/") ? scalar.text : directory + scalar.text
     func reject(_ reason: String, help: String) -> YAMLNode? {
       diagnostics.error(.badScript, "can't add the script \(quoted(path)): \(reason)", at: script.location, help: help)
       return nil
     }
-    let bytes: [UInt8]
-    do throws(FileError) { bytes = try readFile(path, .linked).normalizedText } catch {
-      return reject(error.reason, help: "use a path relative to this file's directory")
+    let download: String = "store it in S3, and list a short script that downloads it"
+    let source: Source
+    do throws(FileError) {
+      source = Source(name: String(path.removingPrefix("./") ?? path[...]), bytes: try readFile(path, .linked))
+    } catch {
+      return reject(
+        error.reason,
+        help: error.isTooLarge ? download : "name a readable file, relative to this file's directory"
+      )
     }
-    guard let text = String(validating: bytes, as: UTF8.self), !bytes.contains(0) else {
-      return reject("it is not UTF-8 text", help: "list a shell script, which can download other programs")
+    if source.bytes.count > space || source.bytes.count > UserData.limit && gzip(source.bytes).count > UserData.limit {
+      return reject(
+        "its \(source.bytes.count) bytes can't fit into EC2's \(UserData.limit) bytes of user-data",
+        help: download
+      )
     }
-    if ["#cloud-", "#include", "Content-Type:"].contains(where: text.bytewise.hasPrefix) {
-      return reject("it is user-data in another format", help: "copy its keys to `cloud_config`")
+    space -= source.bytes.count
+    guard let raw = String(validating: source.bytes.dropFirst(source.byteOrderMarkLength), as: UTF8.self),
+      !source.bytes.contains(0)
+    else {
+      return reject("it is not UTF-8 text", help: "list a shell script in UTF-8, which can download other programs")
     }
+    let text: String = raw.bytewise.replacing("\r\n", with: "\n")
+    if let (reason, help) = obstacle(in: text, path: path) { return reject(reason, help: help) }
     let name: [UInt8] = (scalar.text.bytewise.split(separator: "/").last ?? "").utf8.map {
       $0.isASCIILetter || $0.isASCIIDigit || $0 == UInt8(ascii: ".") ? $0 : UInt8(ascii: "-")
     }
@@ -62,8 +87,28 @@ enum ScriptFiles {
     let content: String = text.bytewise.hasPrefix("#!") ? text : "#!/bin/bash\n\(text)"
     let file: Mapping = [
       "path": YAMLNode.string(target).withLocation(script.location), "permissions": .string("0700"),
-      "content": YAMLNode.literal(content).withLocation(script.location),
+      "content": YAMLNode.literal(content).withLocation(SourceRange(source: source, line: 1, column: 1)),
     ]
     return YAMLNode(.mapping(file), location: script.location)
+  }
+
+  /// Why the node could not run the text.
+  private static func obstacle(in text: String, path: String) -> (reason: String, help: String)? {
+    let start: String = text.withoutLeadingSpace.prefix(before: "\n").lowercased()
+    if start.bytewise.contains("\r") { return ("its lines end with CR", "save it with LF or CRLF line ends") }
+    if text.bytewise.hasPrefix("#!") { return nil }
+    let formats: [String] = [
+      "#cloud-", "#include", "#part-handler", "## template:", "content-type:", "mime-version:", "<powershell>",
+    ]
+    if formats.contains(where: start.bytewise.hasPrefix) {
+      return (
+        "it is user-data in another format", "list only its shell scripts here, and copy its keys to `cloud_config`"
+      )
+    }
+    let isOtherLanguage: Bool =
+      start.bytewise.hasPrefix("#!")
+      ? !Pattern("[/ ](ba)?sh( |$)").matches(start) : Pattern("[.](py|pl|rb|js|ps1)$").matches(path)
+    return isOtherLanguage
+      ? ("it does not begin with `#!`, so Bash would run it", "put its `#!` line at the very start") : nil
   }
 }

@@ -14,6 +14,8 @@ struct FileError: Error {
   let code: Int32
   let reason: String
 
+  var isTooLarge: Bool { code == EFBIG }
+
   /// Creates an error for a failed file operation.
   ///
   /// `code` defaults to `errno`, and `reason` defaults to the `strerror` text for the code.

@@ -19,6 +19,7 @@ import Testing
 
   private func rendered() throws -> Scratch {
     let scratch = try Scratch(keepsDrafts: true)
+    try scratch.removePlacement()
     try #require(try render([], in: scratch).status == 0)
     return scratch
   }
@@ -27,6 +28,7 @@ import Testing
   func `a draft renders the same bytes over any previous output as into an empty directory`(seed: Int) throws {
     var generator = SeededGenerator(seed: UInt64(seed))
     let scratch = try Scratch(keepsDrafts: true)
+    try scratch.removePlacement()
     let first = ["9c89dd4", "a0ca915", nil][seed - 1].map {
       "cp -R '\(Scratch.checkout.path)/Tests/Released/\($0)/output' ."
     }
@@ -85,6 +87,7 @@ import Testing
 
   @Test func `one broker becomes three at once`() throws {
     let scratch = try Scratch(keepsDrafts: true)
+    try scratch.removePlacement()
     #expect(try scratch.run(["render", "kraft-dev"]).status == 0)
     let three = ["kraft-dev", "--set", "nodes.count=3"]
     #expect(try scratch.run(["plan"] + three).output.hasPrefix("kraft-dev: 3 brokers"))

@@ -105,7 +105,7 @@ import Testing
   @Test func `each broker's change is reported separately`() throws {
     let scratch = try rendered()
     let path = "output/kraft-prod/broker-2/docker-compose.yml"
-    #expect(try scratch.shell("sed -i 's/rest-proxy-2/other/' \(path)").status == 0)
+    #expect(try scratch.shell("sed -i 's/REGISTRY_HOST_NAME: kafka-2/REGISTRY_HOST_NAME: other/' \(path)").status == 0)
     #expect(
       try notes(scratch.run(["check", "kraft-prod"])) == [
         "kafka-cloud-init: note: output/kraft-prod, brokers 1 and 3: nothing to do; nothing on the running instance "
@@ -120,7 +120,7 @@ import Testing
     let scratch = try rendered("kraft-prod", groups)
     #expect(
       try scratch.shell(
-        "sed -i 's/rest-proxy-2/other/' output/*/broker-2/docker-compose.yml output/*/brokers/user-data.yaml"
+        "sed -i 's/REGISTRY_HOST_NAME: kafka-2/REGISTRY_HOST_NAME: other/' output/*/broker-2/docker-compose.yml output/*/brokers/user-data.yaml"
       )
       .status == 0
     )

@@ -140,6 +140,6 @@ import Testing
         "shop.yaml:5:15: warning: owner "
       )
     )
-    #expect(try scratch.read("output/shop/broker-1/user-data.yaml").contains("OWNER='1000:1000'"))
+    #expect(try scratch.read("output/shop/cluster.json").contains(#"OWNER": "1000:1000""#))
   }
 }

@@ -10,6 +10,7 @@ import Testing
     #expect(
       try scratch.tree("output").keys.sorted() == [
         "dev",
+        "dev/.gitattributes",
         "dev/README.md",
         "dev/broker-1",
         "dev/broker-1/docker-compose.yml",
@@ -24,6 +25,7 @@ import Testing
         "dev/support.sh",
         "dev/topology.svg",
         "prod",
+        "prod/.gitattributes",
         "prod/README.md",
         "prod/broker-1",
         "prod/broker-1/docker-compose.yml",
@@ -63,7 +65,8 @@ import Testing
     #expect(outcome.status == 0)
     #expect(
       try scratch.names("\(directory)/dev") == [
-        "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh", "topology.svg",
+        ".gitattributes", "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh",
+        "topology.svg",
       ]
     )
     #expect(!outcome.output.contains("//"))
@@ -85,7 +88,8 @@ import Testing
     #expect(try scratch.run(["render", "dev", "-o", "\(scratch.url.path)/there"]).status == 0)
     #expect(
       try scratch.names("there/dev") == [
-        "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh", "topology.svg",
+        ".gitattributes", "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh",
+        "topology.svg",
       ]
     )
   }
@@ -188,7 +192,8 @@ import Testing
     #expect(try scratch.run(arguments).status == 0)
     #expect(
       try scratch.names("output/other") == [
-        "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh", "topology.svg",
+        ".gitattributes", "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh",
+        "topology.svg",
       ]
     )
     #expect(try scratch.data("profiles/prod.yaml") == before)
@@ -208,7 +213,8 @@ import Testing
     #expect(
       try scratch.names("output/a")
         == [
-          "README.md", "broker-1", "broker-2", "broker-3", "cluster.json", "cluster.sh", "iam", "index.html",
+          ".gitattributes", "README.md", "broker-1", "broker-2", "broker-3", "cluster.json", "cluster.sh", "iam",
+          "index.html",
           "support.sh", "terraform",
           "topology.svg",
         ]

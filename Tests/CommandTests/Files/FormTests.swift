@@ -51,10 +51,10 @@ import Testing
     ("plain", "7.9.0", [three, pasted]),
     ("plain", "5.3.1", [three, pasted, id, "instance: {type: r5.xlarge, operating_system: ubuntu-22.04}"]),
     ("plain", "8.3.0", [three, pasted, "data: {format: never}"]),
-    ("gzip", "8.3.0", [three, stack, id, watched]),
+    ("monitoring bundle", "8.3.0", [three, stack, id, watched]),
     ("gzip", "5.3.1", [three, pasted, "identity: volume"]),
     ("gzip", "5.3.1", [one, pasted, users(1)]),
-    ("gzip", "8.3.0", [three, stack, id, users(1)]),
+    ("full bundle", "8.3.0", [three, stack, id, users(1)]),
     ("monitoring bundle", "8.3.0", [one, pasted, "services: [broker]", users(1), "metrics: {}"]),
     ("full bundle", "8.3.0", [three, stack, users(200)]),
   ])

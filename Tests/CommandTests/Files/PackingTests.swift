@@ -37,7 +37,8 @@ import Testing
     let nodes = try JSONDecoder().decode([Node].self, from: found.bytes)
     #expect(!nodes.isEmpty && nodes.allSatisfy { $0.size <= 16_384 })
     #expect(
-      outcome.errors.contains("[compose-file-encoded]") != nodes[0].readable.contains("KAFKA_ADVERTISED_LISTENERS:")
+      outcome.errors.contains("has the compose file encoded")
+        != nodes[0].readable.contains("KAFKA_ADVERTISED_LISTENERS:")
     )
     return nodes
   }
@@ -62,7 +63,7 @@ import Testing
       "kraft-prod",
       [
         "cluster=\(name)", "nodes.host=kafka-{id}.\(name).internal", "scripts=[site.sh]",
-        "delivery=[\(pick("launch-template", "launch-template", "autoscaling", "cloudformation", "terraform"))]",
+        "delivery=[\(pick("launch-template", "launch-template", "cloudformation", "terraform"))]",
         "topics={\((0..<topics).map { "events-\($0): {partitions: 6}" }.joined(separator: ", "))}",
       ] + (hasZooKeeper ? ["release=6.2.0", "services=[zookeeper, broker]"] : ["services=[controller, broker]"])
         + (isSecured ? ["security={}"] : []) + pick([], ["user_data_form=text"]),
@@ -86,7 +87,7 @@ import Testing
   {
     let forms = try [padding, padding + 1].map {
       try render(
-        "\(Scratch.checkout.path)/\(profile)",
+        profile.hasPrefix("profiles/") ? profile : "\(Scratch.checkout.path)/\(profile)",
         ["cloud_config={write_files: [{path: /a, content: '\(Self.noise($0))'}]}"]
       )[0].form
     }
@@ -95,7 +96,7 @@ import Testing
 
   @Test(arguments: ["asg", "dev", "kraft-dev", "kraft-prod", "prod", "quickstart"])
   func `a shipped profile shows its compose file and the four commands, with 300 bytes to spare`(name: String) throws {
-    for node in try render(name) {
+    for node in try render(name, in: Scratch(keepsDrafts: true)) {
       #expect(node.size <= 16_384 - 300)
       #expect((Self.fourCommands + ["KAFKA_ADVERTISED_LISTENERS:"]).allSatisfy(node.readable.contains))
     }
@@ -152,7 +153,7 @@ import Testing
     let outcome = try Scratch().run([
       "render", "kraft-prod", "--delivery", "cloudformation", "--set", "nodes.count=\(count)",
     ])
-    #expect(outcome.status == 0 && outcome.errors.contains("[bucket-needed]") == (count == 9))
+    #expect(outcome.status == 0 && outcome.errors.contains("--s3-bucket") == (count == 9))
   }
 
   @Test func `a unit that the profile replaces is not installed over it`() throws {

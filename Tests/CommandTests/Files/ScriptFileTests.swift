@@ -10,7 +10,8 @@ import Testing
     let scratch = try Scratch()
     try scratch.write(Self.base + "scripts: [z.sh, my tools/a.sh]\n", to: "base/base.yaml")
     try scratch.write("#!/bin/sh\r\necho 'z: ${A}'\r\nexit 3\r\n", to: "base/z.sh")
-    try scratch.write("https_proxy=a\n", to: "etc/environment")
+    // The boot scenario `firewall` has the real systemd.
+    try scratch.write("printf 'https_proxy=a $b\\0'", to: "bin/systemd-run")
     try scratch.write("[[ $BASH ]] && printenv https_proxy", to: "base/my tools/a.sh")
     try scratch.write("extends: base/base.yaml\n", to: "shop.yaml")
     let outcome = try scratch.shell(
@@ -21,25 +22,35 @@ import Testing
           if "scripts/" in file["path"]:
               path = "." + file["path"]
               os.makedirs(os.path.dirname(path), exist_ok=True)
-              open(path, "w").write(file["content"].replace(" /usr/", " ./usr/").replace(" /etc/", " ./etc/"))
+              open(path, "w").write(file["content"].replace(" /usr/local", " ./usr/local").replace(" /etc/", " ./etc/"))
               os.chmod(path, int(file["permissions"], 8))'
-      var/lib/cloud/scripts/per-instance/*
+      mkdir -p etc/kafka-node; chmod +x bin/*; PATH=$PWD/bin:$PATH var/lib/cloud/scripts/per-instance/*; cat etc/kafka-node/*
       """
     )
     #expect(
-      outcome.output == "z: ${A}\nkafka-node: ./usr/local/lib/kafka-node/scripts/01-z.sh failed with status 3\na\n",
+      outcome.output == "z: ${A}\na $b\nkafka-node: 01-z.sh failed with status 3. \n01-z.sh failed with status 3. ",
       "\(outcome)"
     )
   }
 
   @Test func `all unusable scripts are reported at their entries`() throws {
     let scratch = try Scratch()
-    try scratch.write(Self.base + "scripts:\n- missing.sh\n- binary\n- config\n", to: "shop.yaml")
+    try scratch.write(
+      Self.base + "scripts:\n- missing.sh\n- binary\n- config\n- mime\n- python\n- cr\n- large\n",
+      to: "shop.yaml"
+    )
     try scratch.write(Data([0x7F, 0, 0xFF]), to: "binary")
     try scratch.write("#cloud-config\n", to: "config")
+    try scratch.write("MIME-Version: 1.0\n", to: "mime")
+    try scratch.write("\n#!/usr/bin/env python3\n", to: "python")
+    try scratch.write("#!/bin/sh\rdate\r", to: "cr")
+    try scratch.write(String(repeating: "date\n", count: 100_000), to: "large")
     let outcome = try scratch.run(["render", "shop.yaml"])
-    let lines = outcome.errors.matches(of: /shop.yaml:(\d):3: error: .*\[bad-script\]/).map(\.1)
-    #expect(outcome.status == 1 && lines == ["5", "6", "7"] && !scratch.exists("output/shop"), "\(outcome.errors)")
+    let lines = outcome.errors.matches(of: /shop.yaml:(\d+):3: error: .*\[bad-script\]/).map(\.1)
+    #expect(
+      outcome.status == 1 && lines == (5...11).map { "\($0)" } && !scratch.exists("output/shop"),
+      "\(outcome.errors)"
+    )
   }
 
   @Test(arguments: [
@@ -60,6 +71,21 @@ import Testing
     ("curl -H \"Authorization: Bearer 0123456789abcdef\" example.com", "secrets-in-user-data"),
     ("curl -H \"X-aws-ec2-metadata-token: $TOKEN\" example.com", ""),
     ("TOKEN=$(cat /run/token); KEY_FILE=/etc/key", ""),
+    ("docker login -u ci \\\n  -p hunter22", "secrets-in-user-data"),
+    ("echo 'ops:hunter22' | chpasswd", "secrets-in-user-data"),
+    ("curl -u ci:hunter22 example.com", "secrets-in-user-data"),
+    ("cat > a <<E\nDB_PASS = hunter22\nE", "secrets-in-user-data"),
+    ("adduser --disabled-password deploy", ""), ("echo \"deploy:$PASSWORD\" | chpasswd", ""),
+    ("echo 'passwd: compat' > a", ""),
+    ("dnf install parted \"$extra\"", ""), ("mkfs.xfs -L \"$label\" /dev/sdg", ""),
+    ("fallocate -l 1G $a; mkswap $a; lsblk", ""),
+    ("a=$(lsblk)\nmkswap $a", "script-uses-data-volume"),
+    ("/sbin/mkfs.ext4 \"/dev/$a\" > /dev/null", "script-uses-data-volume"),
+    ("iptables -F", ""), ("iptables -P INPUT DROP", "broker-cut-off"), ("ufw allow from 198.18.0.0/24\nufw enable", ""),
+    ("echo 'done; reboot now'", ""), ("cat > a <<'E'\nreboot\nE", ""), ("cp /etc/docker/daemon.json /root", ""),
+    ("a=$(curl 169.254.169.254/latest/meta-data/mac)", "metadata-without-token"),
+    ("until docker exec broker true; do sleep 1; done", "script-needs-broker"),
+    ("echo ${var.team}", "script-is-template"), ("curl -w '%{http_code}' ${url}", ""),
   ])
   func `a script that endangers the node gets a warning, which repeats no secret`(script: String, id: String) throws {
     let scratch = try Scratch()
@@ -71,5 +97,48 @@ import Testing
       "\(outcome.errors)"
     )
     #expect(outcome.status == 0 && !outcome.errors.contains("hunter22") && !outcome.errors.contains("0123456789abcdef"))
+  }
+
+  @Test func `a warning names the line, in a script, in a file that a command runs, and in a command`() throws {
+    let scratch = try Scratch()
+    try scratch.write("date\n\n  TOKEN=hunter22; reboot\n", to: "a.sh")
+    try scratch.write(
+      Self.base + """
+        scripts: [a.sh]
+        cloud_config:
+          write_files:
+          - {path: /opt/by-hand, content: reboot}
+          - path: /opt/b
+            content: |
+              date
+              reboot
+          runcmd:
+          - bash /opt/b
+          - reboot
+        """,
+      to: "shop.yaml"
+    )
+    let errors = try scratch.run(["check", "shop.yaml"]).errors
+    let places = errors.matches(of: /(\S+): warning: .*script-reboots/).map(\.1).sorted()
+    #expect(places == ["a.sh:3:3", "shop.yaml:11:7", "shop.yaml:14:5"] && !errors.contains("hunter22"), "\(errors)")
+  }
+
+  @Test func `a script arrives byte for byte, apart from a BOM and CRLF`() throws {
+    let scratch = try Scratch()
+    try scratch.write("\u{FEFF}#!/bin/sh\r\ncut -d\\ \r\n\ta\t\n\n\nend", to: "10")
+    let found = try scratch.shell(
+      """
+      "$PROGRAM" render quickstart --set 'scripts=[10]' > /dev/null
+      /usr/bin/python3 '\(Scratch.checkout.path)/Tests/CommandTests/Files/node_files.py' output/* |
+        jq -j '.[0].files["/usr/local/lib/kafka-node/scripts/01-10"]'
+      """
+    )
+    #expect(found.output == "#!/bin/sh\ncut -d\\ \n\ta\t\n\n\nend")
+  }
+
+  @Test func `a file that the profile only writes is not run`() throws {
+    let file = "cloud_config={write_files: [{path: /usr/local/lib/kafka-node/scripts/01-a, content: date}]}"
+    let outcome = try Scratch().run(["render", "quickstart", "--stdout", "--set", file])
+    #expect(outcome.status == 0 && !outcome.output.contains("kafka-node-scripts"))
   }
 }

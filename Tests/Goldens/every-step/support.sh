@@ -120,6 +120,7 @@ STATES=$RUN/steps
 
 # Implements kafka-node-boot.service: repeats the steps until all are done.
 boot_until_done() {
+  local delay=30
   # Flush the files that cloud-init wrote, so that they survive a power loss.
   sync
   systemctl --no-block start kafka-room
@@ -133,12 +134,16 @@ boot_until_done() {
   # systemd counts SIGTERM as a successful exit, and would not restart the loop (systemd.service(5), Restart=).
   trap 'exit 1' TERM
   until run_steps; do
-    sleep 30
-    # The git server may be blocked for good, so try that less often.
-    if grep -qs ^optional $STATES/checkout; then
-      sleep 90
-    fi
+    rm $RUN/back-off 2> /dev/null || delay=30
+    sleep $delay
+    delay=$((delay < 480 ? delay * 2 : delay))
   done
+}
+
+# Fails, and makes the runner wait twice as long as before, up to 8 minutes. A registry counts failed pulls towards its rate limit.
+back_off() {
+  touch $RUN/back-off
+  return 1
 }
 
 # Implements `kafka-node boot`: takes over from the service for one attempt.
@@ -226,6 +231,20 @@ has_word() {
   [[ " $1 " = *" $2 "* ]]
 }
 
+# retry SECONDS COMMAND...: repeats the command until it succeeds. `set -e` does not apply within it.
+retry() {
+  local deadline=$((SECONDS + $1))
+  until "${@:2}"; do
+    ((SECONDS < deadline)) || return
+    sleep 3
+  done
+}
+
+# connect HOST:PORT SCRIPT [PREFIX...]: runs the script with a TCP connection as descriptor 3.
+connect() {
+  "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
+}
+
 is_installed() {
   type "$@" &> /dev/null
 }
@@ -278,11 +297,16 @@ watch_volume() {
   done
 }
 
-# Prints the ids of the brokers that respond. Succeeds if the local broker is among them.
+# Prints the reply of each registered broker, or ERROR.
+ask_brokers() {
+  tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null
+}
+
+# list_brokers [REPLIES]: prints the ids of the brokers that respond. Succeeds if the local broker is among them.
+# shellcheck disable=SC2120  # only `kafka-node status` passes the replies
 list_brokers() {
   local ids
-  ids=$(tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-    sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
+  ids=$(echo "${1-$(ask_brokers)}" | sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
   echo "$ids"
   [[ " $ids " = *" ${BROKER_ID:-none} "* ]]
 }
@@ -294,9 +318,13 @@ count_under_replicated() {
       all++
       replicas = split($5, ids, ",")
       in_sync = split(substr($6, 6), ids, ",")
-      if ($4 !~ /Leader: [0-9]/ || in_sync < replicas) lagging++
+      if ($4 !~ /Leader: [0-9]/) offline++
+      else if (in_sync < replicas) lagging++
     }
-    END { if (lagging) print lagging " of " all " partitions are under-replicated" }'
+    END {
+      if (offline) print offline " of " all " partitions have no leader"
+      if (lagging) print lagging " of " all " partitions are under-replicated"
+    }'
 }
 
 topics() {
@@ -327,19 +355,24 @@ require_docker() {
 # Prints the statistics of this node's server, which it has only as part of a quorum. `srvr` is the one command that every release
 # allows (ZooKeeper administrator's guide, "ZooKeeper Commands").
 ask_zookeeper() {
-  docker exec zookeeper timeout 15 bash -c 'exec 3<> /dev/tcp/localhost/$ZOOKEEPER_CLIENT_PORT; echo srvr >&3; cat <&3' 2> /dev/null
+  # shellcheck disable=SC2016  # the container's shell expands it
+  connect 'localhost:$ZOOKEEPER_CLIENT_PORT' 'echo srvr >&3 && cat <&3' docker exec zookeeper
 }
 
-# Each node checks its own ZooKeeper server. On a node without one, a lost quorum makes the partitions unknown.
+# Checks every ZooKeeper server.
 check_ensemble() {
-  if is_running zookeeper && [[ $(ask_zookeeper) != *Mode* ]]; then
-    echo "ZooKeeper is not in a quorum"
-  fi
+  local name script='echo srvr >&3 && grep -q Mode <&3'
+  for name in $(docker exec broker printenv KAFKA_ZOOKEEPER_CONNECT | tr , ' '); do
+    connect "$name" "$script" docker exec broker || echo "ZooKeeper at $name is not in a quorum"
+  done
 }
 
-# True if this node's server is in a quorum that no broker has used. ZooKeeper itself has at most 5 znodes, and Kafka adds about 20.
+# True if this node's server is in a quorum that has no topic. ZooKeeper itself has at most 5 znodes, and a broker adds about 20.
 is_new_cluster() {
-  ask_zookeeper | grep -x 'Node count: [1-5]'
+  local count
+  count=$(ask_zookeeper | grep -oP 'Node count: \K\d+') || return
+  ((count <= 5)) || IN_CONTAINER='docker exec zookeeper' tool timeout 50 zookeeper-shell \
+    "localhost:$(docker exec zookeeper printenv ZOOKEEPER_CLIENT_PORT)" ls /brokers/topics | grep -xF '[]'
 }
 
 start_docker() {
@@ -350,7 +383,7 @@ start_docker() {
   if ! docker compose version; then
     # Copy the Compose plugin out of its image, without starting the container.
     mkdir -p $plugins
-    name=$(timeout 5m docker create "$COMPOSE_IMAGE" none)
+    name=$(timeout 5m docker create "$COMPOSE_IMAGE" none) || back_off
     docker cp "$name:/docker-compose" $plugins
     docker rm "$name"
   fi
@@ -364,12 +397,17 @@ compose() {
 
 # Docker waits forever for a stalled download, so end it. The step is then retried.
 compose_up() {
-  timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@"
+  timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@" || back_off
 }
 
 # Starts nothing. Without --no-recreate, this would leave an edited broker stopped.
 pull_images() {
   compose_up --no-start --no-recreate "$@"
+}
+
+# Prints why Docker could not start a container, if so. After such an error on a full disk, `docker ps` can still show it as up.
+start_error() {
+  docker inspect -f '{{.State.Error}}' "$1" 2> /dev/null | grep .
 }
 
 is_running() {
@@ -473,17 +511,17 @@ step_packages() {
   if is_installed apt-get; then
     # Completes an installation that a power loss interrupted.
     dpkg --configure -a || true
-    if is_installed docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+    if is_installed chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
       return
     fi
     timeout 5m apt-get -qq update
     # apt also fails if it can't configure one of the profile's packages.
-    apt-get -qyf install curl git nvme-cli xfsprogs || is_installed git mkfs.xfs nvme
+    apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || is_installed chattr git mkfs.xfs nvme
     is_installed dockerd || apt-get -qy install docker.io
     # Since Debian 13 the client is a separate package, which docker.io only recommends.
     is_installed docker || apt-get -qy install docker-cli
-  elif ! is_installed cmp dockerd git mkfs.xfs nvme; then
-    yum_install diffutils docker git nvme-cli xfsprogs
+  elif ! is_installed chattr cmp dockerd git mkfs.xfs nvme; then
+    yum_install diffutils docker e2fsprogs git nvme-cli xfsprogs
   fi
 }
 
@@ -725,18 +763,30 @@ change_dns_record() {
   return 1
 }
 
-# A broker that has lost its data is still in the in-sync replicas (ISR) that the quorum has stored. Kafka can then elect it as the
-# leader, and the other replicas truncate their logs to match its empty log (KIP-966). These functions hold such a broker back.
+# A broker that has lost records is still in the in-sync replicas (ISR) that the quorum has stored. Kafka can then elect it as the
+# leader, and the other replicas truncate their logs to match its log (KIP-966). These functions hold back a broker whose volume is
+# blank, or is a copy from a snapshot.
 
 # A broker creates this file before it first registers. A controller does not create it.
 has_data() {
   [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
 }
 
-# Kafka can't start in an immutable directory. This also runs before Docker starts, which would restart a previous volume's broker.
+# Prints the id of the mounted volume, or nothing on a Xen instance.
+volume_id() {
+  volume_serial "$(findmnt -no SOURCE "$MOUNT")" || true
+}
+
+# False for a copy, whose .volume-id names another volume. If either id is unknown, the volume counts as the original.
+has_own_data() {
+  has_data && ! grep -qsv "$(volume_id)" "$MOUNT/.volume-id"
+}
+
+# Kafka can't create its lock file in an immutable directory. This also runs before Docker restarts a previous volume's broker.
 lock_if_blank() {
-  if ! has_data; then
+  if ! has_own_data; then
     step_directories
+    rm -f "$MOUNT/kafka-data/.lock"
     chattr +i "$MOUNT/kafka-data"
   fi
 }
@@ -744,7 +794,7 @@ lock_if_blank() {
 # Returns when the broker can start. ZooKeeper or the controller starts first, because the quorum may need it.
 wait_if_blank() {
   local name
-  if ! has_data; then
+  if ! has_own_data; then
     lock_if_blank
     pull_images broker
     docker stop broker
@@ -753,65 +803,96 @@ wait_if_blank() {
     done
     wait_for_cluster
   fi
+  volume_id > "$MOUNT/.volume-id"
   chattr -i "$MOUNT/kafka-data"
 }
 
-# Asks the brokers first, because one that is still up knows the partitions even if blank voters have formed a new quorum.
+# The functions that this calls share its variables: the `brokers` that respond, their `partitions`, and the `others` at risk.
 wait_for_cluster() {
-  local deadline=$((SECONDS + 60))
-  until [ "$(ask_peers list_brokers)" ]; do
-    if is_new_cluster; then
-      return
-    fi
-    ((SECONDS < deadline)) || fail_as_blank "no other broker responds"
+  local brokers='' partitions='' others=''
+  if ! retry 60 find_cluster && ! find_brokers; then
+    # A copy that finds no broker is taken for a restore of the whole cluster.
+    has_data || fail_as_waiting
+  elif [ "$brokers" ]; then
+    # Check twice, because a new controller sends the brokers their list before the partitions (onControllerFailover in Kafka).
+    retry 30 check_partitions || fail_as_blank
     sleep 3
-  done
-  # Check twice, because a new controller sends the brokers their list before the partitions (onControllerFailover in Kafka).
-  check_partitions
-  sleep 3
-  check_partitions
+    check_partitions || fail_as_blank
+  fi
+}
+
+# Asks the brokers first, because one that is still up knows the partitions even if blank voters have formed a new quorum. Trying
+# their ports saves a container and a JVM.
+find_cluster() {
+  { [ "$(list_unreachable "${PEERS%% *}")" != "${PEERS%% *}" ] && find_brokers; } || is_new_cluster
+}
+
+find_brokers() {
+  brokers=$(ask_peers list_brokers) || [ "$brokers" ]
+}
+
+# list_unreachable HOST:PORT,...
+list_unreachable() {
+  local name
+  for name in ${1//,/ }; do
+    connect "$name" true || echo "$name"
+  done | paste -sd ,
 }
 
 # Runs a function whose Kafka tools ask the other brokers, from a temporary container.
 ask_peers() {
-  BOOTSTRAP=$PEERS IN_CONTAINER='compose run --rm --no-deps -T broker' "$@"
-}
-
-list_partitions() {
-  ask_peers topics --describe || fail_as_blank "no other broker responds"
+  BOOTSTRAP=$PEERS IN_CONTAINER='compose run --rm --no-deps -T --entrypoint env broker' "$@"
 }
 
 NO_LEADER='Leader: (-1|none)'
 
 # Fails if this broker could become the leader of a partition that has a replica on a broker that is not lost.
 check_partitions() {
-  local partitions others has_this="[0-9,]*\b$BROKER_ID\b"
-  partitions=$(list_partitions)
-  others=$(sed -En "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" <<< "$partitions" | list_other_replicas "${LOST-}")
+  local has_this="[0-9,]*\b$BROKER_ID\b"
+  partitions=$(ask_peers topics --describe) || return
+  others=$(list_other_replicas "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" "${LOST-}")
   # The runner and `elect-leaders` can check at the same time. If one has started the broker, it is rightly in the ISR.
-  [ -z "$others" ] || has_data || fail_as_blank "would erase the replicas on broker $others"
+  [ -z "$others" ] || has_own_data
 }
 
-# list_other_replicas BROKERS: reads partitions, and prints the brokers that have their replicas, except BROKERS and this one.
+# list_other_replicas SED_SCRIPT BROKERS: prints the brokers with a replica of the selected partitions, except BROKERS and this one.
 list_other_replicas() {
-  local id
-  for id in $(grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
-    has_word "$BROKER_ID $1" "$id" || echo "$id"
+  local name
+  for name in $(sed -En "$1" <<< "$partitions" | grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
+    has_word "$BROKER_ID $2" "$name" || echo "$name"
   done | xargs
 }
 
+# Prints the brokers that are down, and could end an outage of their partitions by returning.
+list_awaited() {
+  list_other_replicas "/$NO_LEADER/p" "${LOST-} $brokers"
+}
+
+fail_as_waiting() {
+  local down
+  down=$(list_unreachable "${PEER_VOTERS-}")
+  fail "waiting for ${down:-${PEERS%% *}}. Check its instance, DNS record and port."
+}
+
+# Advises an election only if no waiting can help, and not within `elect-leaders`, which sets LOST.
 fail_as_blank() {
-  fail "this broker has no data, and $1. Start the other brokers, or attach its old volume instead." \
-    "If it is lost, continue from the other replicas: sudo kafka-node elect-leaders"
+  local state='no data' advice='Start the other brokers.'
+  [ "$others" ] || fail_as_waiting
+  if has_data; then
+    state='a copy of its volume'
+  fi
+  if find_brokers && [[ ! -v LOST && $partitions =~ $NO_LEADER && -z $(list_awaited) ]]; then
+    advice='Attach its own volume instead. If it is lost: sudo kafka-node elect-leaders'
+  fi
+  fail "this broker has $state, and would erase the replicas on broker $others. $advice"
 }
 
 # elect-leaders [BROKER...]: gives up the records that only this broker and the named ones had, and starts this broker.
 step_elect-leaders() {
   local LOST=$* brokers partitions down
-  brokers=$(ask_peers list_brokers) || true
-  if [ "$brokers" ]; then
-    partitions=$(list_partitions)
-    down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_other_replicas "$LOST $brokers")
+  if find_brokers; then
+    partitions=$(ask_peers topics --describe)
+    down=$(list_awaited)
     [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
     ask_peers elect_unclean
   fi
@@ -828,14 +909,24 @@ elect_unclean() (
   sleep 5
 )
 
+# check_elections PARTITIONS: reports the cluster-wide setting that an interrupted election leaves on. The topics list it too, but
+# may have it from the profile.
+check_elections() {
+  local name=unclean.leader.election.enable
+  if [[ $1 = *$name=true* && $(run_tool kafka-configs --entity-type brokers --entity-default --describe) = *" $name=true"* ]]; then
+    echo "$name is on. Delete it with kafka-configs"
+  fi
+}
+
 # Waits until the broker responds as a member of the cluster.
 step_verify() {
-  until list_brokers; do
-    if ((SECONDS >= 90)); then
-      fail "this broker did not respond in time." ${PEERS+Check that a majority of the quorum is up.} "$(check_container broker)"
-    fi
-    sleep 5
-  done
+  retry 90 is_broker_up || fail "this broker did not respond in time. $(check_container broker)"
+}
+
+# Kafka's tool would compete with the starting broker for the CPU, so try the port first.
+is_broker_up() {
+  require_docker
+  connect "${BOOTSTRAP%% *}" true docker exec broker && list_brokers
 }
 
 # Signals CloudFormation that this broker is up. When the stack creates an Auto Scaling group, it waits for this signal.
@@ -855,16 +946,15 @@ step_signal() {
   touch $marker
 }
 
-# create_topic EXISTING NAME OPTION...: creates a topic unless it is a line of EXISTING. --if-not-exists needs Kafka 2.6 or later.
-create_topic() {
-  grep -Fx "$2" <<< "$1" || topics --create --topic "${@:2}"
-}
-
 # Creates the topic `_schemas` before Schema Registry starts. Otherwise Schema Registry could create it with too few replicas while
 # other brokers are still starting.
 step_schemas() {
-  create_topic "$(topics --list)" $SCHEMAS --partitions 1 --config cleanup.policy=compact ||
-    fail "could not create ${SCHEMAS%% *}. Start the other brokers."
+  retry 90 create_schemas &> /dev/null || create_schemas || fail "could not create ${SCHEMAS%% *}. Start the other brokers."
+}
+
+# Another node may have created it.
+create_schemas() {
+  topics --create --topic $SCHEMAS --partitions 1 --config cleanup.policy=compact || topics --list | grep -xF "${SCHEMAS%% *}"
 }
 
 # Starts the companion services. If you run this step, it also applies an edit of the broker.
@@ -955,7 +1045,7 @@ step_extra-packages() {
 
 # This file exists from the time that the data volume is full until it has free space again. It lists the containers to start then.
 FULL_MARKER=$RUN/full
-FULL_MESSAGE="$MOUNT is full. Enlarge the volume. Or stop the producers, delete $MOUNT/reserve, and shorten the retention."
+FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
 
 # Grows XFS to fill an enlarged volume, keeps the reserve, and stops Kafka before the volume is full. Docker would restart it there,
 # and Kafka 4 empties a segment if a write fails during recovery (LogLoader.recoverLog).
@@ -966,6 +1056,7 @@ step_room() {
   has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
   if has_free_space; then
     restart_stopped
+    restart_failed
   elif (($(measure avail "$MOUNT") >= 8)); then
     # ZooKeeper and controllers write little, so the quorum stays up while 8 MiB are left.
     stop_for_space TERM broker
@@ -1017,11 +1108,27 @@ restart_stopped() {
   rm -f $FULL_MARKER
 }
 
+# Docker gives up if it can't restart a crashed container, as on a full root volume. This starts those once there is space again.
+restart_failed() {
+  local name
+  if (($(measure avail /) < 64)); then
+    touch $RUN/root-full
+  elif [ -e $RUN/root-full ] && is_docker_active && systemctl -q is-active kafka-node; then
+    rm $RUN/root-full
+    for name in $(docker ps -a -q); do
+      if start_error "$name"; then
+        docker restart "$name" || true
+      fi
+    done
+  fi
+}
+
 # show_status [--json]: prints the node's status, and succeeds if no problem is found.
 show_status() {
-  local brokers is_up=true problems text
-  brokers=$(list_brokers) || is_up=false
-  problems=$(find_problems $is_up 2>&1) || true
+  local replies brokers is_up=true problems text
+  replies=$(ask_brokers) || true
+  brokers=$(list_brokers "$replies") || is_up=false
+  problems=$(find_problems $is_up "$replies" 2>&1) || true
   text=$(print_status "$brokers" "$problems" 2>&1) || true
   if [ "$1" = --json ]; then
     print_json $is_up "$brokers" "$text"
@@ -1056,22 +1163,19 @@ print_status() {
   journalctl -b -t kafka-node -n 20
 }
 
-# find_problems IS_UP: prints a line for each problem.
+# find_problems IS_UP REPLIES: prints a line for each problem.
 find_problems() {
-  local name
+  local name partitions
   list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
-  if (($(measure pcent /) >= 90)); then
-    echo "/ is full. Enlarge the volume."
-  fi
+  check_usage /
   check_file_system
   # Docker waits for the data volume, and with `identity: volume` the node has no host name until then.
   if ! mountpoint -q "$MOUNT"; then
     echo "$MOUNT is not mounted yet."
     return
   fi
-  if (($(measure pcent "$MOUNT") >= 90)); then
-    echo "$FULL_MESSAGE"
-  fi
+  has_free_space || echo "$FULL_MESSAGE"
+  check_usage "$MOUNT"
   require_docker
   check_host_name
   sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do
@@ -1084,8 +1188,17 @@ find_problems() {
   fi
   {
     check_ensemble
-    topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown"
+    echo "$2" | sed -En 's/.*\(id: ([0-9]*) .*-> ERROR.*/broker \1 is registered, but does not respond/p'
+    partitions=$(topics --describe 2> /dev/null) || echo "partitions are unknown"
+    echo "$partitions" | count_under_replicated
+    check_elections "$partitions"
   } | sed 's/$/. Do not restart or replace a running broker./'
+}
+
+check_usage() {
+  if (($(measure pcent "$1") >= 90)); then
+    echo "$1 is $(measure pcent "$1")% used. Enlarge the volume."
+  fi
 }
 
 # Reports a host name that resolves to nothing, or to the previous instance. A public address does not appear on the instance's
@@ -1102,13 +1215,13 @@ check_host_name() {
 
 check_container() {
   local status
-  status=$(docker ps -a -f "name=^$1$" --format '{{.Status}}')
+  status=$(start_error "$1" || docker ps -a -f "name=^$1$" --format '{{.Status}}')
   if is_healthy "$1" "$status"; then
     return
   fi
   # Status 137 is SIGKILL. Docker doesn't restart a container that it has killed itself, so the kernel probably did.
   if [[ $status = 'Restarting (137)'* ]]; then
-    status+='. Probably out of memory: use a smaller heap or a larger instance.type.'
+    status+='. Probably out of memory.'
   fi
   echo "container $1 is not up: ${status:-missing}"
 }

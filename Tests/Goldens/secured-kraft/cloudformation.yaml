@@ -6,56 +6,21 @@ Metadata:
       ignore_checks:
       - W3010
 Parameters:
-  SubnetEuWest1a:
-    Type: AWS::EC2::Subnet::Id
-    Description: Subnet in eu-west-1a
-  SubnetEuWest1b:
-    Type: AWS::EC2::Subnet::Id
-    Description: Subnet in eu-west-1b
-  SubnetEuWest1c:
-    Type: AWS::EC2::Subnet::Id
-    Description: Subnet in eu-west-1c
-  Vpc:
-    Type: AWS::EC2::VPC::Id
-    Description: VPC of the subnets
-  Clients:
-    Type: String
-    Description: CIDR block that clients connect from; the default is that of a default VPC
-    Default: 172.31.0.0/16
-    AllowedPattern: '[0-9.]+/[0-9]+'
-  Clients2: {Type: String, Default: '', Description: Second client CIDR block}
-  Clients3: {Type: String, Default: '', Description: Further block; needs Clients2}
-  Clients4: {Type: String, Default: '', Description: Further block; needs Clients2}
-  Clients5: {Type: String, Default: '', Description: Further block; needs Clients2}
-  Broker1VolumeId:
-    Type: String
-    Default: ''
-    AllowedPattern: (vol-[0-9a-f]+)?
-    Description: ID of an existing data volume with the tags of broker 1. Keep this value in later updates
-  Broker2VolumeId:
-    Type: String
-    Default: ''
-    AllowedPattern: (vol-[0-9a-f]+)?
-    Description: ID of an existing data volume with the tags of broker 2. Keep this value in later updates
-  Broker3VolumeId:
-    Type: String
-    Default: ''
-    AllowedPattern: (vol-[0-9a-f]+)?
-    Description: ID of an existing data volume with the tags of broker 3. Keep this value in later updates
-  AuthorityKeyId:
-    Type: String
-    Default: ''
-    AllowedPattern: '[0-9a-f-]*'
-    Description: ID of the existing KMS key of the cluster's CA, if an earlier stack left one. Keep this value in later updates
-  Image:
-    Type: AWS::SSM::Parameter::Value<AWS::EC2::Image::Id>
-    Default: /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64
-    Description: SSM parameter with the newest AMI; looked up at each update unless ImageId is set
-  ImageId:
-    Type: String
-    Default: ''
-    AllowedPattern: (ami-[0-9a-f]+)?
-    Description: Pins the AMI of new instances, for example to the output ImageId
+  SubnetEuWest1a: {Type: 'AWS::EC2::Subnet::Id'}
+  SubnetEuWest1b: {Type: 'AWS::EC2::Subnet::Id'}
+  SubnetEuWest1c: {Type: 'AWS::EC2::Subnet::Id'}
+  Vpc: {Type: 'AWS::EC2::VPC::Id'}
+  Clients: {Type: String, Default: 172.31.0.0/16, AllowedPattern: '[0-9.]+/[0-9]+'}
+  Clients2: {Type: String, Default: ''}
+  Clients3: {Type: String, Default: ''}
+  Clients4: {Type: String, Default: ''}
+  Clients5: {Type: String, Default: ''}
+  Broker1VolumeId: {Type: String, Default: '', AllowedPattern: '(vol-[0-9a-f]+)?'}
+  Broker2VolumeId: {Type: String, Default: '', AllowedPattern: '(vol-[0-9a-f]+)?'}
+  Broker3VolumeId: {Type: String, Default: '', AllowedPattern: '(vol-[0-9a-f]+)?'}
+  AuthorityKeyId: {Type: String, Default: '', AllowedPattern: '[0-9a-f-]*'}
+  Image: {Type: 'AWS::SSM::Parameter::Value<AWS::EC2::Image::Id>', Default: /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64}
+  ImageId: {Type: String, Default: '', AllowedPattern: '(ami-[0-9a-f]+)?'}
 Conditions:
   MakesBroker1Volume: {'Fn::Equals': [{Ref: Broker1VolumeId}, '']}
   MakesBroker2Volume: {'Fn::Equals': [{Ref: Broker2VolumeId}, '']}
@@ -67,438 +32,44 @@ Conditions:
   HasClients5: {'Fn::Not': [{'Fn::Equals': [{Ref: Clients5}, '']}]}
   HasImageId: {'Fn::Not': [{'Fn::Equals': [{Ref: ImageId}, '']}]}
 Mappings:
-  UserData:
-    OfAllNodes:
-      Gzip: (the common end of all user-data.yaml, as gzip)
+  UserData: {OfAllNodes: {Gzip: H4sIAAAAAAACA7U7a1vjttLf+yumrrshFNske8+u9xwK4SzvXuAJ9PYA9WNsJfjg2K4lA1nIf381kuxMnKTbc/uyxBppNPcZjbQOFKG4HoBX8dLjV0nm3YTjm9DJ8ph9A1CwcppwnuQZH0Bn9+Xz5x05GuWZYJkYwKP8APjuWw8XXoX8Wn1zJsBhVQ5FUrBxmKRq1AWPiYig9/Afl2W3G8C8Koq8FK7BOg1vWDBOUhbwGRdsutWFBwQg6GbM3fsxB2cMzkfQOOJQhOBMoaqS2Lfsn48//vRpGPz009GBBZbds9Taufo3jONA5MGYi/CKoE3zKEwhTTLmW7jOp0jA/nT80+czwG3tw9OzvR+D45Ozo+PPp7ALfcugmJSsAOeP+0O5JSKyNJdqJ3h8BAlOw4jprc0cQhmKMsjvMlYSsqJrOQLOSE4//uXzcNRiByew6CbIKxFE+XSaCLJWJFMmAfB8CpNEwFgScy3pA8eJWSGuoSdxjYYnx6dHZ8ej3xDz/vGnT0dnFjx5gis0bokBFx0Oz/bfB++Hewdk82mYZHLZ361vatParNdVUxr99Nn3yqplhQBSvmfDU9+WcI8LVnA1epXnIqgykaRBnGes4VMrLmZpOPOf7mpBzrLI/EDjiUQKjkTvXMm5NyClXwpjN2WeT9VMds8ieP0OcFOkSWrBxdkKmIxhrJY6Gbx+A+KaZWq8nIJTjsHWBGs8KddM6AWv9e9E/RFlWECH3ScCeh04G44+qWHFE8g9A8XsG4hzg11TcxVGN04+HkP/HXgxu/WyKk3RnpZ5ThkrwFZjOGCg9taW+gFv4dmrXfibHoZt6MNA/+521XSUKdEsbhrITRsxi7yKrpcJ0lQyUZUZ9Oha1FSeRbWOqB64yAtY6NvBuV9VABUmxYWKJMhW8a7XUSPqmmY61rIrHMONRMV9LejpTZyU4BRLKMd5qacmGY4PT05RjV8Nhdq2Eh4ULIuTbAKWjViUA37b0FSPEsszFCmp4/q8EEmehWk9Fc3jqmShEV/SqJjqzFZYiBQIJY0YrkMe3OVlDJbmSwcgTeADLkCsWhU4WA/gpDeIleKmfltHS34PHRzvgGUE6i0HOMLdOqIedCDe+xgo8py5JnCNalc0GwrmY8ZiMbCyzEvAhOMvqKj1cy5ZdZAlhFtwSfTAZHzGDTJU3rt6ChE6rj/6HEijlsHbnzEu5+xqEqU/P+nBIwhW45YGP7Ha2LV0KPJGg2QfzYF0dyEZwjjVozjlLpzF0OHe7ws7HIDndbrECIkR9drGxvwaSjbVBFrKjiQ6W9FgtUiV+4OlzNjugRZ3M3VTBEkTLja641ccTmvMYcSecOKq3oyvDOytt+25XarCdmhk95jR4P3xp6FMX3ku4GD449He5+BwdPz5bPj5wM9yaQ+ClWEkklsGH/eDvY8f/f1aHMgToYJqxN6W4nvSJ7uhxIgQJjrdajoSQaXWeEUz/fwcLJS6BT5IxHYfrG24vKS+wUQ5W0mlYYylCeaO0+H+8eeDU/hBoul2SbqSjvf3QX9uNVJfzH3bYOh2MQ5p/ZIk9XRVqqo2yFjUlC96g6dzq6lies8Bi05wIrBUsnj61uRDERWe/dDzBp43xxhk962lXLkcTJKMizBN2UJMYlYwJVZ4snFVzMZJRtbELErDkoFzqH15/UKsjxbaAHuItaQPu3CJgkHVglVWmbTLhMNdIq6BV3Huav0aQsGJp/Byd1dlRi2qkDOQDDtzOafJuN1F3oU3b0xBWd4mEeu2a6cGLvKiq/4NpPmRYUwLEiBrz0B/oDr6GFvNFJHnaVdFVvxlrGEBjvJpkXMGj6Y8vc3Taoqfai8sA6VgWMnrkVAE/LoSMda6j3AXykLVrOmiYhq8212IpEh0VqQAxsOIyL2Z1Ag/GcO3RI86IgVKiCsR16p4OGEDWlmgAB+R1Ecjj3PH+SfPs8tHw+qjksPnvU9DcF330X5QMcnzwHucNy6tXfbFs1Z++HaRzzo6kRrF8U47FCvDf4UBFssku6dKJIvUSK8o7tX4YjKjYV9+Naoj0msM4uv1G0LbSiVbn0pIwWITM0IoGQpyB/JSGXpbwpQIagQNHXfXScrqKFKHHp1RsZKHVoEsyoqtxhrjWVnEgikTIR4dWxGwKlP/WohCBpTei9du//kz1/z10lAwLkDkN1oj+pcMlZFcBA4fT+G5OmwUZX4/g852B5xf4eSnM3DeQ+dXJ7zjDov6Tr2zo9Y7QqQOZ1KGMR/Ai90O2BKdFxaJp+A68m7cAnFbm3BLpau/qGpEilAHwVhnSSk1WQYsaWaNbKDGUhsjxEkMWS6a6rHnUn1VnAWSgEaSJ3tn732PZ2HhIV1RmniS/pJlAvsHAxvhAwXH79oVaHyGsBDOhAli/svgO45K1rPwjDoDA0SQ3BChuAEddnDckf+GnCcRPbKtxz6rpvWgapsgsciQcTNaEGR5oDTit2xmx36oQY798Pk4OBkd//qbM9dy2/vlNDgYHu799PEsGA3/IUtZaUwrBgqqczBF6ZVskuRZl+68ikMNnez9Q9acREfK6SdVWMYtgxfhVco4lFXKmurKjCUZdJLCfLQ46yDohYGN493dgTS/wQAhjXMiTt86/ulM+UAM9oOe/902zLFjoxoe2pA0wLfqKd/DtpxyZy3ipG32cvbBRsRYmDtVEjsKC+yC808YDf9vuH+2VAAQC2owHH0NQ2OSMaBT1SpxTKECT/7iBgT9WkS4497+/vDkjNpUu/QkCizk8TucsIWrfd1v4uJmAg7uOE4mFZYtIYmPqxii61CIEmKZUVj9J8aW0KL7lt1OGRZb5+B8AcveMluEVZwIs8JN8i4tu1ePLbRHRRz5D6gKafWaNuLf49qTdShk/TGXbjXhijIkSHn3vRlFDtdwtcrGqvMbjjeFl4a9TSv/fCFSaSIPWvVaIqNpsVnuRKI0PsXJeFyJJOVm5dcERPUwb2PT1qXHFA+Ow5nIC+E/GJ35vd2dcBp+ybM0yap7l98kRZCMgyoLb8MkRTfwd+cN7825Zd46V7fbI1dVFqfM5dfUdJYKSaQNBm+oU2D6p8MrVckqkFady9CQ3wRXZX5DlpFzKYWMw5QzA0U9asEH+uC3OmPKQl6VCqArpF2ENOy1Ot5k45jxqEyuWBCxUiTjJAoFa9FWsj+qpGSBFh/CSFbXg5BwlcEX1jZjwrUQA6nacWkLm5nRFPybp9BDAw1Q5/qY5IOum1cP450HqyqsgZbXDlicMS4/zy93dLGKHw9z+SHYvVCAeYekb9o0oIbdolIbIIXjAgNsJUXVDdpsnEVYCn8XWBbJ8djvdIBXU/lnqQdhI5LNIZBWTuRwjcKSyFBcMhn++NPng4/D777b9uYADgbUOrciCXhKx7/wA5gTek3SDxIk8QLnU5gw4chZ4ZQJVmLxKH9J3Bq1YyMCSw7/UbFyBif1RPfnMK2YHM8rUVQCUPRdWjK2jUtdH2WTHUgyNKZUIoG8NFVjGGNIgKsZLNWZZS7lCaMqG4DrRWnF5cYo36pI8zB2NHLLNKU5e/EMq4i3b7FnYxjF9tbkS1Ig4J0WuZuxO+hvOg6gouwtfh32n7+Qv+HtYlGrGb7lLkBvar8x5tJdvmuY3pKt1S9jCfQW4g9IuKOjgwnSxDT0ANwkKZb58P6nEyjKfMrkhIrDk7XckAhOzDknJR618Fb8/evR1908b8WZ4oTftFwJh9Qn/pCiHydZHFzNAryu6xJysJLAKdaa0I/jPKjNaB02NOruorGS5aDTBVpmKEQo8cQQcrAPhj8f7Q9dOMyrDJuRWzHDE45CgD2J+7Cc8K5VB/UqqziLG9LMBuYbrvM05pBLakvAUt2FPbWXburoZNHhhhS6vVWX2tNQKO7qHRa1wV3IA8z8gWonllUhFnRoAW3GQULgFJyxBHz6cHgafNobfRiOrGXbnS+z2tJeJMUk8Fv/khJHLQQ8RA/nOrA/6vCLqwPOIpGXKMi7CJy0UQnORF1UWa1FIwOMdwq1pZtjhKYVrC3a0B2/sDLnfuf3c9i93LY7gN+qneJ3YPeh92LegZBHSVKPbZ3vOi8v3e7DK5NC8hicvQycW3DE, Gzip2: /Stw7p73+qZl7gwzsDy72caL34BnNzs8btkL1IjQK2iRQxRD3DEshdLq4qLiLimY/HbCemj1BnwBqaS1hvEURJlMJqzUhZlImQnrzhQ7Jz5Ob8eFKcoYCVlfcqhRNafIk0zd+lr64lsZPfaXNIpAwVdu07+yXkGakdritF9ovCxemEqYaZdC2aHR1BNCARqDCz9lGmUiaCdi+Zq95pYEOzXu5lJ6ug0bFWS8PUUzeXeDxqF28xuWOnYfvvX1aIeieEc+MBvQGwdsFa+FkzzSApPPVjMuDtk0z5ySYaZsKztOSuUxCWv7DFpJbZ7qQ12iHOyd7QUHRyN59D0eHQ3NfQq98DScezauWXjuFlZ72Jb/vhp8P2nN6qJLN28XUN6LZw6rCNcfeJXHLN39jUsmjbaQWiax5fCnjx+DT8PTU9n2sIir6bRqmoqJwCPKVRpmN7TmDaoC7B9HxzI0BqfDEcbn0zYZ9WuIZWmiueW+lxeCZMfWCcfGOXC58nJAAxoTwENakiXoOC1IFC8GkGPsI699/YHA+up+IZrF6w99/+ZabZMj6NUvkj5wc0sNenZtHr9ZS1TclYlgQTKdVqr50RxztWzd2TSFtysFxOokIjX9FkU+TRkGh0cfhxY4bLwOLZVpmwq8YgdXl4oUmb+MmrC68QhDdJ0mrM7qXGXMwsdKDCs1uemUqyIZl9STZbok58kuLd0MHpxCT5Yobr3WwulmFzwY6VX1VnXp02xtq5lkubpiXt4SyZMLizLJxOJyx+xsyZ8G2+rirx/kNFIcbkihmHFri57ZTFSkEKMIrAUpLbQmINusuR0mCsDPRrYaJo2WR2HB1OomxePF+Nb574PL7e5g6zx0vsgfWwPo/m3L3e561kUPz54WCovJX9ZF39oBS99g4+cza+51JLIilJuAw2PY6VJZGyafWuu2x73dbc96Yq3HoRc/XFhVcWHhBc4OXKjDMX6dy1s5vGPagfkljiOTCvBgq59zHEQq9GT8dUmveig5tSyJTM7PB1EmynRweel5kzcgRy4urEvv4uKJN+m0NUJchlCu9Q/2g4muRwcDJ8szNod8DPb+x5/kRdkIOFt41QDvNs0ki2CSvA6caxam4nqGgE1tEQ0Zg3MNHi03VjoEyXilZbN6GiuwLKMDKfbT8CHYa0OwecdhHrTIUNr5/QIzIqrTvMZYfgf2z7wqszBVB8IrcOgTJpzb3yWSpQ6+Lo+rHkAi8M1mi0VSwOK7j9q+dQbwcApc9MB8Fh2STtT1J3ibi0TdjF9f6bX7OmbctJ70orrxtL4hsprhDabVDE8JJqombR+tNDKXWgoZvs6l3FCgCxfItGs2LUQFHoAnhbWSnh7N1SQebMDRVRUWUHTjGg9Y6+odGlpVqF/zXoWcKMltHC/yLIYkU730jUKlNf8fVV5WU6qjvkXNBdm+2ErigToqvZZmA+628w6Go9HxSAYrQ8KFOs3hfRT2bFi8A1cV9v4Zp5QZ2yKGiq+U8iKJODhO7cFLzZruQueLVRCWDKrsJpO141JYWExBJtQ5MqiyWCoM06DSdEyYZymLNEK61ATFRUy2PRcOcsOIvpXPy/psAWHz6EvLwvVIOKRWSXugW1v2lukAQxGxTCh9d+GdD693u91Vz1HyXbvme8AzsQvDLA3LCcOVpsPgrhY0bRNvH6HjWHLIcaSxXzMGAbyFt1sTJnDnEDHw22cYivGlg6PW4+DconVC/UKlRpJopjoYEHu77jb+ednXf1/Lv936sZK9hU28vN69a54tmU9PPV4i4QBpQOXk6S3jIHKwH8xUzB7iWqpnvqM0iI7TdBy1hNa/HGn7aktU5MGk+ommrA8ZqhpQukECae5QvRcUu/+73bOxy6q7AtB5eHBPFZb5fOkdnslxGptl652szT1kvRDlp6eCD52Rtlm00K3e05fdDspu5QHpD37HhROZXWTBPIO8EpiUp2yalzO3s/qSZBHCtGmiaKsC87VGN3BMA5jWGISjljSNX3EocummM2qAbZgyQy1V1GOh7k3HSoSG0330+/kc5Mj7nMtPvOqsgScKiftZakHKWgt2KeAQq+3X9rp9EqKToZluV5lhYbtrorMxn5+Kbf1uQwIwftd0m04WmdZV7lEPdIb3CebBrV2pmi55AJTlkGcOpuWqZEiqFoBVL6QEUPulJ9UqS4QpFug7soOpfHv0THPNRZxk+kym83ps/pIjmlu//Hj7VtJ7fNjRfvqTxK7L8b2xYKWv1VJPVoBfwkxwv/Uce2nG+an+0IhGDF/KKXQoF39mcvPwnkX4hsh31v2XlbUPj8705SSuOmWRvKOcGnWeH2k5XDYUsvjHmT+tUpE4FZccCAylQoElt/+Z7CjHXxPgqsQRiNcw4nhMoZsFqAWF10FrBUUWbpS1cRV/YX1qWGLN4rCMj9UVkG9q1x+k1HmeMr15dpuUeYavUw7xzsxRomHN6H8k0mXrcmNqn/ieYaNsR7oC5J8wMPDDvPQ9bM//mfBOSrZefvTyeXXJeuNU72z+Jc41q57u6rl4Jltm7sFKk1vmYIjJSzyJYkDZASvNJ05cSpA6jqrYasnhq6TA797rV27vlbvr9rz+CxyP2TiURu+YXOkUeZ6qq9YHCy/Yltf0X3n957iKJ18Q1H85v5z/5y6C1/X/Unj5922fPiT8y0GFPA3YHFWo14TpXTjjf9Vj/vPwUrKM3YXpqgxX5XM2K5j0asavc/FXBGZQ/+9dew07eIQpW8yc4Zhm5TjbD1OG0vXjMElnWgVS3PlUmmd8wNJwpvTTv/6zmK924avxnvbWWaaaiEQupMAl80Q5c+oDgjbVDRP1lK/iM/s6cs4dbJQQXTv/pqyyaBoPvnEoelUEfPP/DuvO6vM5AAA=}}
 Resources:
-  Nodes:
-    Type: AWS::EC2::SecurityGroup
-    Properties:
-      GroupDescription: Nodes of the Kafka cluster secured-kraft
-      VpcId: {Ref: Vpc}
-      SecurityGroupIngress:
-      - {IpProtocol: tcp, FromPort: 9094, ToPort: 9094, CidrIp: {Ref: Clients}, Description: 'Kafka, listener CLIENT'}
-      - IpProtocol: tcp
-        FromPort: 8085
-        ToPort: 8085
-        CidrIp: {Ref: Clients}
-        Description: schema-registry, by TLS with a certificate
-      SecurityGroupEgress: [{IpProtocol: '-1', CidrIp: 0.0.0.0/0, Description: 'Packages, images, git and other networks'}]
-      Tags: [{Key: Name, Value: kafka-secured-kraft}, {Key: kafka-cluster, Value: secured-kraft}]
-  MoreClients:
-    Type: AWS::EC2::PrefixList
-    Condition: HasClients2
-    Properties:
-      PrefixListName: kafka-secured-kraft-clients
-      AddressFamily: IPv4
-      MaxEntries: 4
-      Entries:
-      - {Cidr: {Ref: Clients2}}
-      - {'Fn::If': [HasClients3, {Cidr: {Ref: Clients3}}, {Ref: 'AWS::NoValue'}]}
-      - {'Fn::If': [HasClients4, {Cidr: {Ref: Clients4}}, {Ref: 'AWS::NoValue'}]}
-      - {'Fn::If': [HasClients5, {Cidr: {Ref: Clients5}}, {Ref: 'AWS::NoValue'}]}
-  MoreClients9094:
-    Type: AWS::EC2::SecurityGroupIngress
-    Condition: HasClients2
-    Properties:
-      GroupId: {Ref: Nodes}
-      IpProtocol: tcp
-      FromPort: 9094
-      ToPort: 9094
-      SourcePrefixListId: {Ref: MoreClients}
-  MoreClients8085:
-    Type: AWS::EC2::SecurityGroupIngress
-    Condition: HasClients2
-    Properties:
-      GroupId: {Ref: Nodes}
-      IpProtocol: tcp
-      FromPort: 8085
-      ToPort: 8085
-      SourcePrefixListId: {Ref: MoreClients}
-  NodesPort29094:
-    Type: AWS::EC2::SecurityGroupIngress
-    Properties:
-      GroupId: {'Fn::GetAtt': [Nodes, GroupId]}
-      SourceSecurityGroupId: {'Fn::GetAtt': [Nodes, GroupId]}
-      IpProtocol: tcp
-      FromPort: 29094
-      ToPort: 29094
-      Description: Kafka, listener INTERNAL
-  NodesPort9095:
-    Type: AWS::EC2::SecurityGroupIngress
-    Properties:
-      GroupId: {'Fn::GetAtt': [Nodes, GroupId]}
-      SourceSecurityGroupId: {'Fn::GetAtt': [Nodes, GroupId]}
-      IpProtocol: tcp
-      FromPort: 9095
-      ToPort: 9095
-      Description: Kafka controllers
-  NodesPort8085:
-    Type: AWS::EC2::SecurityGroupIngress
-    Properties:
-      GroupId: {'Fn::GetAtt': [Nodes, GroupId]}
-      SourceSecurityGroupId: {'Fn::GetAtt': [Nodes, GroupId]}
-      IpProtocol: tcp
-      FromPort: 8085
-      ToPort: 8085
-      Description: schema-registry, by TLS with a certificate
-  Broker1Role:
-    Type: AWS::IAM::Role
-    Properties:
-      AssumeRolePolicyDocument: {Version: '2012-10-17', Statement: [{Effect: Allow, Principal: {Service: ec2.amazonaws.com}, Action: 'sts:AssumeRole'}]}
-      Policies:
-      - PolicyName: boot
-        PolicyDocument:
-          Version: '2012-10-17'
-          Statement:
-          - Effect: Allow
-            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
-            Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:volume/*'}
-            Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '1'}}
-          - Effect: Allow
-            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
-            Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*'}
-            Condition:
-              StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '1'}
-              ArnEquals:
-                ec2:SourceInstanceARN: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/${!ec2:InstanceID}'}
-  Broker1Profile:
-    Type: AWS::IAM::InstanceProfile
-    Properties:
-      Roles: [{Ref: Broker1Role}]
-  Broker2Role:
-    Type: AWS::IAM::Role
-    Properties:
-      AssumeRolePolicyDocument: {Version: '2012-10-17', Statement: [{Effect: Allow, Principal: {Service: ec2.amazonaws.com}, Action: 'sts:AssumeRole'}]}
-      Policies:
-      - PolicyName: boot
-        PolicyDocument:
-          Version: '2012-10-17'
-          Statement:
-          - Effect: Allow
-            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
-            Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:volume/*'}
-            Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '2'}}
-          - Effect: Allow
-            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
-            Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*'}
-            Condition:
-              StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '2'}
-              ArnEquals:
-                ec2:SourceInstanceARN: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/${!ec2:InstanceID}'}
-  Broker2Profile:
-    Type: AWS::IAM::InstanceProfile
-    Properties:
-      Roles: [{Ref: Broker2Role}]
-  Broker3Role:
-    Type: AWS::IAM::Role
-    Properties:
-      AssumeRolePolicyDocument: {Version: '2012-10-17', Statement: [{Effect: Allow, Principal: {Service: ec2.amazonaws.com}, Action: 'sts:AssumeRole'}]}
-      Policies:
-      - PolicyName: boot
-        PolicyDocument:
-          Version: '2012-10-17'
-          Statement:
-          - Effect: Allow
-            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
-            Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:volume/*'}
-            Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '3'}}
-          - Effect: Allow
-            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
-            Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*'}
-            Condition:
-              StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '3'}
-              ArnEquals:
-                ec2:SourceInstanceARN: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/${!ec2:InstanceID}'}
-  Broker3Profile:
-    Type: AWS::IAM::InstanceProfile
-    Properties:
-      Roles: [{Ref: Broker3Role}]
-  NodesPolicy:
-    Type: AWS::IAM::Policy
-    Properties:
-      PolicyName: nodes
-      Roles: [{Ref: Broker1Role}, {Ref: Broker2Role}, {Ref: Broker3Role}]
-      PolicyDocument:
-        Version: '2012-10-17'
-        Statement:
-        - Effect: Allow
-          Action: ['ec2:DescribeTags', 'ec2:DescribeVolumes']
-          Resource: '*'
-          Condition: {StringEquals: {'aws:RequestedRegion': {'Fn::Sub': '${AWS::Region}'}}}
-        - Effect: Allow
-          Action: cloudformation:SignalResource
-          Resource: {'Fn::Sub': 'arn:${AWS::Partition}:cloudformation:${AWS::Region}:${AWS::AccountId}:stack/${AWS::StackName}/*'}
-        - Effect: Allow
-          Action: ssm:GetParameter
-          Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/kafka-cloud-init/secured-kraft'}
-        - Effect: Allow
-          Action: kms:Decrypt
-          Resource: {'Fn::Sub': 'arn:${AWS::Partition}:kms:${AWS::Region}:${AWS::AccountId}:key/*'}
-          Condition:
-            StringLike:
-              kms:EncryptionContext:PARAMETER_ARN: {'Fn::Sub': 'arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/kafka-cloud-init/secured-kraft'}
-            ForAnyValue:StringEquals: {'kms:ResourceAliases': alias/kafka-secured-kraft}
-        - Effect: Allow
-          Action:
-          - ssm:UpdateInstanceInformation
-          - ssmmessages:CreateControlChannel
-          - ssmmessages:CreateDataChannel
-          - ssmmessages:OpenControlChannel
-          - ssmmessages:OpenDataChannel
-          Resource: '*'
-  Broker1Volume:
-    Type: AWS::EC2::Volume
-    Condition: MakesBroker1Volume
-    DeletionPolicy: RetainExceptOnCreate
-    UpdateReplacePolicy: Retain
-    Properties:
-      AvailabilityZone: eu-west-1a
-      VolumeType: gp3
-      Size: 100
-      Encrypted: true
-      Tags:
-      - {Key: Name, Value: kafka-1.example.internal}
-      - {Key: kafka-cluster, Value: secured-kraft}
-      - {Key: kafka-broker-id, Value: '1'}
-      - {Key: kafka-requires, Value: 'release:8.3/metadata:kraft-isolated/security:on/quorum:1+2+3'}
-  Broker1Template:
-    Type: AWS::EC2::LaunchTemplate
-    Properties:
-      LaunchTemplateName: secured-kraft-broker-1
-      LaunchTemplateData:
-        ImageId: {'Fn::If': [HasImageId, {Ref: ImageId}, {Ref: Image}]}
-        InstanceType: m5.large
-        IamInstanceProfile: {Arn: {'Fn::GetAtt': [Broker1Profile, Arn]}}
-        MetadataOptions: {HttpEndpoint: enabled, HttpTokens: required, HttpPutResponseHopLimit: 1}
-        BlockDeviceMappings: [{DeviceName: /dev/xvda, Ebs: {VolumeType: gp3, VolumeSize: 30, Encrypted: true, DeleteOnTermination: true}}]
-        TagSpecifications:
-        - ResourceType: instance
-          Tags:
-          - {Key: Name, Value: kafka-1.example.internal}
-          - {Key: kafka-cluster, Value: secured-kraft}
-          - {Key: kafka-broker-id, Value: '1'}
-          - {Key: kafka-volumes, Value: {'Fn::If': [MakesBroker1Volume, {Ref: Broker1Volume}, {Ref: Broker1VolumeId}]}}
-          - {Key: kafka-stack, Value: {'Fn::Sub': '${AWS::StackName} Broker1Group'}}
-        - ResourceType: volume
-          Tags: [{Key: Name, Value: kafka-1.example.internal root}, {Key: kafka-cluster, Value: secured-kraft}]
-        UserData:
-          Fn::Join:
-          - ''
-          - - (broker-1/user-data.yaml up to the common end, as gzip)
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip4]}
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip5]}
-        SecurityGroupIds: [{'Fn::GetAtt': [Nodes, GroupId]}]
-  Broker1Group:
-    Type: AWS::AutoScaling::AutoScalingGroup
-    DependsOn:
-    - NodesPort29094
-    - NodesPort9095
-    - NodesPort8085
-    - NodesPolicy
-    Properties:
-      AutoScalingGroupName: secured-kraft-broker-1
-      MinSize: '1'
-      MaxSize: '1'
-      DesiredCapacity: '1'
-      VPCZoneIdentifier: [{Ref: SubnetEuWest1a}]
-      AvailabilityZones: [eu-west-1a]
-      LaunchTemplate: {LaunchTemplateId: {Ref: Broker1Template}, Version: {'Fn::GetAtt': [Broker1Template, LatestVersionNumber]}}
-      HealthCheckType: EC2
-      HealthCheckGracePeriod: 900
-      Tags: [{Key: kafka-cluster, Value: secured-kraft, PropagateAtLaunch: false}]
-  Broker2Volume:
-    Type: AWS::EC2::Volume
-    Condition: MakesBroker2Volume
-    DeletionPolicy: RetainExceptOnCreate
-    UpdateReplacePolicy: Retain
-    Properties:
-      AvailabilityZone: eu-west-1b
-      VolumeType: gp3
-      Size: 100
-      Encrypted: true
-      Tags:
-      - {Key: Name, Value: kafka-2.example.internal}
-      - {Key: kafka-cluster, Value: secured-kraft}
-      - {Key: kafka-broker-id, Value: '2'}
-      - {Key: kafka-requires, Value: 'release:8.3/metadata:kraft-isolated/security:on/quorum:1+2+3'}
-  Broker2Template:
-    Type: AWS::EC2::LaunchTemplate
-    Properties:
-      LaunchTemplateName: secured-kraft-broker-2
-      LaunchTemplateData:
-        ImageId: {'Fn::If': [HasImageId, {Ref: ImageId}, {Ref: Image}]}
-        InstanceType: m5.large
-        IamInstanceProfile: {Arn: {'Fn::GetAtt': [Broker2Profile, Arn]}}
-        MetadataOptions: {HttpEndpoint: enabled, HttpTokens: required, HttpPutResponseHopLimit: 1}
-        BlockDeviceMappings: [{DeviceName: /dev/xvda, Ebs: {VolumeType: gp3, VolumeSize: 30, Encrypted: true, DeleteOnTermination: true}}]
-        TagSpecifications:
-        - ResourceType: instance
-          Tags:
-          - {Key: Name, Value: kafka-2.example.internal}
-          - {Key: kafka-cluster, Value: secured-kraft}
-          - {Key: kafka-broker-id, Value: '2'}
-          - {Key: kafka-volumes, Value: {'Fn::If': [MakesBroker2Volume, {Ref: Broker2Volume}, {Ref: Broker2VolumeId}]}}
-          - {Key: kafka-stack, Value: {'Fn::Sub': '${AWS::StackName} Broker2Group'}}
-        - ResourceType: volume
-          Tags: [{Key: Name, Value: kafka-2.example.internal root}, {Key: kafka-cluster, Value: secured-kraft}]
-        UserData:
-          Fn::Join:
-          - ''
-          - - (broker-2/user-data.yaml up to the common end, as gzip)
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip4]}
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip5]}
-        SecurityGroupIds: [{'Fn::GetAtt': [Nodes, GroupId]}]
-  Broker2Group:
-    Type: AWS::AutoScaling::AutoScalingGroup
-    DependsOn:
-    - NodesPort29094
-    - NodesPort9095
-    - NodesPort8085
-    - NodesPolicy
-    Properties:
-      AutoScalingGroupName: secured-kraft-broker-2
-      MinSize: '1'
-      MaxSize: '1'
-      DesiredCapacity: '1'
-      VPCZoneIdentifier: [{Ref: SubnetEuWest1b}]
-      AvailabilityZones: [eu-west-1b]
-      LaunchTemplate: {LaunchTemplateId: {Ref: Broker2Template}, Version: {'Fn::GetAtt': [Broker2Template, LatestVersionNumber]}}
-      HealthCheckType: EC2
-      HealthCheckGracePeriod: 900
-      Tags: [{Key: kafka-cluster, Value: secured-kraft, PropagateAtLaunch: false}]
-  Broker3Volume:
-    Type: AWS::EC2::Volume
-    Condition: MakesBroker3Volume
-    DeletionPolicy: RetainExceptOnCreate
-    UpdateReplacePolicy: Retain
-    Properties:
-      AvailabilityZone: eu-west-1c
-      VolumeType: gp3
-      Size: 100
-      Encrypted: true
-      Tags:
-      - {Key: Name, Value: kafka-3.example.internal}
-      - {Key: kafka-cluster, Value: secured-kraft}
-      - {Key: kafka-broker-id, Value: '3'}
-      - {Key: kafka-requires, Value: 'release:8.3/metadata:kraft-isolated/security:on/quorum:1+2+3'}
-  Broker3Template:
-    Type: AWS::EC2::LaunchTemplate
-    Properties:
-      LaunchTemplateName: secured-kraft-broker-3
-      LaunchTemplateData:
-        ImageId: {'Fn::If': [HasImageId, {Ref: ImageId}, {Ref: Image}]}
-        InstanceType: m5.large
-        IamInstanceProfile: {Arn: {'Fn::GetAtt': [Broker3Profile, Arn]}}
-        MetadataOptions: {HttpEndpoint: enabled, HttpTokens: required, HttpPutResponseHopLimit: 1}
-        BlockDeviceMappings: [{DeviceName: /dev/xvda, Ebs: {VolumeType: gp3, VolumeSize: 30, Encrypted: true, DeleteOnTermination: true}}]
-        TagSpecifications:
-        - ResourceType: instance
-          Tags:
-          - {Key: Name, Value: kafka-3.example.internal}
-          - {Key: kafka-cluster, Value: secured-kraft}
-          - {Key: kafka-broker-id, Value: '3'}
-          - {Key: kafka-volumes, Value: {'Fn::If': [MakesBroker3Volume, {Ref: Broker3Volume}, {Ref: Broker3VolumeId}]}}
-          - {Key: kafka-stack, Value: {'Fn::Sub': '${AWS::StackName} Broker3Group'}}
-        - ResourceType: volume
-          Tags: [{Key: Name, Value: kafka-3.example.internal root}, {Key: kafka-cluster, Value: secured-kraft}]
-        UserData:
-          Fn::Join:
-          - ''
-          - - (broker-3/user-data.yaml up to the common end, as gzip)
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip4]}
-            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip5]}
-        SecurityGroupIds: [{'Fn::GetAtt': [Nodes, GroupId]}]
-  Broker3Group:
-    Type: AWS::AutoScaling::AutoScalingGroup
-    DependsOn:
-    - NodesPort29094
-    - NodesPort9095
-    - NodesPort8085
-    - NodesPolicy
-    Properties:
-      AutoScalingGroupName: secured-kraft-broker-3
-      MinSize: '1'
-      MaxSize: '1'
-      DesiredCapacity: '1'
-      VPCZoneIdentifier: [{Ref: SubnetEuWest1c}]
-      AvailabilityZones: [eu-west-1c]
-      LaunchTemplate: {LaunchTemplateId: {Ref: Broker3Template}, Version: {'Fn::GetAtt': [Broker3Template, LatestVersionNumber]}}
-      HealthCheckType: EC2
-      HealthCheckGracePeriod: 900
-      Tags: [{Key: kafka-cluster, Value: secured-kraft, PropagateAtLaunch: false}]
-  AuthorityKey:
-    Type: AWS::KMS::Key
-    Condition: MakesAuthorityKey
-    DeletionPolicy: RetainExceptOnCreate
-    UpdateReplacePolicy: Retain
-    Properties:
-      Description: Authority of the Kafka cluster secured-kraft
-      EnableKeyRotation: true
-      PendingWindowInDays: 30
-      Tags: [{Key: kafka-cluster, Value: secured-kraft}]
-      KeyPolicy:
-        Version: '2012-10-17'
-        Statement:
-        - Sid: Administrators
-          Effect: Allow
-          Principal: {AWS: {'Fn::Sub': 'arn:${AWS::Partition}:iam::${AWS::AccountId}:root'}}
-          Action: kms:*
-          Resource: '*'
-        - Sid: Nodes
-          Effect: Allow
-          Principal: {AWS: [{'Fn::GetAtt': [Broker1Role, Arn]}, {'Fn::GetAtt': [Broker2Role, Arn]}, {'Fn::GetAtt': [Broker3Role, Arn]}]}
-          Action: kms:Decrypt
-          Resource: '*'
-          Condition:
-            StringLike:
-              kms:EncryptionContext:PARAMETER_ARN: {'Fn::Sub': 'arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/kafka-cloud-init/secured-kraft'}
-  AuthorityAlias:
-    Type: AWS::KMS::Alias
-    Properties:
-      AliasName: alias/kafka-secured-kraft
-      TargetKeyId: {'Fn::If': [MakesAuthorityKey, {Ref: AuthorityKey}, {Ref: AuthorityKeyId}]}
+  Nodes: {Type: 'AWS::EC2::SecurityGroup', Properties: {GroupDescription: Nodes of the Kafka cluster secured-kraft, VpcId: {Ref: Vpc}, SecurityGroupIngress: [{IpProtocol: tcp, FromPort: 9094, ToPort: 9094, CidrIp: {Ref: Clients}, Description: 'Kafka, listener CLIENT'}, {IpProtocol: tcp, FromPort: 8085, ToPort: 8085, CidrIp: {Ref: Clients}, Description: 'schema-registry, by TLS with a certificate'}], SecurityGroupEgress: [{IpProtocol: '-1', CidrIp: 0.0.0.0/0, Description: 'Packages, images, git and other networks'}], Tags: [{Key: Name, Value: kafka-secured-kraft}, {Key: kafka-cluster, Value: secured-kraft}]}}
+  MoreClients: {Type: 'AWS::EC2::PrefixList', Condition: HasClients2, Properties: {PrefixListName: kafka-secured-kraft-clients, AddressFamily: IPv4, MaxEntries: 4, Entries: [{Cidr: {Ref: Clients2}}, {'Fn::If': [HasClients3, {Cidr: {Ref: Clients3}}, {Ref: 'AWS::NoValue'}]}, {'Fn::If': [HasClients4, {Cidr: {Ref: Clients4}}, {Ref: 'AWS::NoValue'}]}, {'Fn::If': [HasClients5, {Cidr: {Ref: Clients5}}, {Ref: 'AWS::NoValue'}]}]}}
+  MoreClients9094: {Type: 'AWS::EC2::SecurityGroupIngress', Condition: HasClients2, Properties: {GroupId: {Ref: Nodes}, IpProtocol: tcp, FromPort: 9094, ToPort: 9094, SourcePrefixListId: {Ref: MoreClients}}}
+  MoreClients8085: {Type: 'AWS::EC2::SecurityGroupIngress', Condition: HasClients2, Properties: {GroupId: {Ref: Nodes}, IpProtocol: tcp, FromPort: 8085, ToPort: 8085, SourcePrefixListId: {Ref: MoreClients}}}
+  NodesPort29094: {Type: 'AWS::EC2::SecurityGroupIngress', Properties: {GroupId: {'Fn::GetAtt': [Nodes, GroupId]}, SourceSecurityGroupId: {'Fn::GetAtt': [Nodes, GroupId]}, IpProtocol: tcp, FromPort: 29094, ToPort: 29094, Description: 'Kafka, listener INTERNAL'}}
+  NodesPort9095: {Type: 'AWS::EC2::SecurityGroupIngress', Properties: {GroupId: {'Fn::GetAtt': [Nodes, GroupId]}, SourceSecurityGroupId: {'Fn::GetAtt': [Nodes, GroupId]}, IpProtocol: tcp, FromPort: 9095, ToPort: 9095, Description: Kafka controllers}}
+  NodesPort8085: {Type: 'AWS::EC2::SecurityGroupIngress', Properties: {GroupId: {'Fn::GetAtt': [Nodes, GroupId]}, SourceSecurityGroupId: {'Fn::GetAtt': [Nodes, GroupId]}, IpProtocol: tcp, FromPort: 8085, ToPort: 8085, Description: 'schema-registry, by TLS with a certificate'}}
+  Broker1Role: {Type: 'AWS::IAM::Role', Properties: {AssumeRolePolicyDocument: {Version: '2012-10-17', Statement: [{Effect: Allow, Principal: {Service: ec2.amazonaws.com}, Action: 'sts:AssumeRole'}]}, Policies: [{PolicyName: boot, PolicyDocument: {Version: '2012-10-17', Statement: [{Effect: Allow, Action: ['ec2:AttachVolume', 'ec2:DetachVolume'], Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:volume/*'}, Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '1'}}}, {Effect: Allow, Action: ['ec2:AttachVolume', 'ec2:DetachVolume'], Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*'}, Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '1'}, ArnEquals: {'ec2:SourceInstanceARN': {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/${!ec2:InstanceID}'}}}}]}}]}}
+  Broker1Profile: {Type: 'AWS::IAM::InstanceProfile', Properties: {Roles: [{Ref: Broker1Role}]}}
+  Broker2Role: {Type: 'AWS::IAM::Role', Properties: {AssumeRolePolicyDocument: {Version: '2012-10-17', Statement: [{Effect: Allow, Principal: {Service: ec2.amazonaws.com}, Action: 'sts:AssumeRole'}]}, Policies: [{PolicyName: boot, PolicyDocument: {Version: '2012-10-17', Statement: [{Effect: Allow, Action: ['ec2:AttachVolume', 'ec2:DetachVolume'], Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:volume/*'}, Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '2'}}}, {Effect: Allow, Action: ['ec2:AttachVolume', 'ec2:DetachVolume'], Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*'}, Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '2'}, ArnEquals: {'ec2:SourceInstanceARN': {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/${!ec2:InstanceID}'}}}}]}}]}}
+  Broker2Profile: {Type: 'AWS::IAM::InstanceProfile', Properties: {Roles: [{Ref: Broker2Role}]}}
+  Broker3Role: {Type: 'AWS::IAM::Role', Properties: {AssumeRolePolicyDocument: {Version: '2012-10-17', Statement: [{Effect: Allow, Principal: {Service: ec2.amazonaws.com}, Action: 'sts:AssumeRole'}]}, Policies: [{PolicyName: boot, PolicyDocument: {Version: '2012-10-17', Statement: [{Effect: Allow, Action: ['ec2:AttachVolume', 'ec2:DetachVolume'], Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:volume/*'}, Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '3'}}}, {Effect: Allow, Action: ['ec2:AttachVolume', 'ec2:DetachVolume'], Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*'}, Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '3'}, ArnEquals: {'ec2:SourceInstanceARN': {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/${!ec2:InstanceID}'}}}}]}}]}}
+  Broker3Profile: {Type: 'AWS::IAM::InstanceProfile', Properties: {Roles: [{Ref: Broker3Role}]}}
+  NodesPolicy: {Type: 'AWS::IAM::Policy', Properties: {PolicyName: nodes, Roles: [{Ref: Broker1Role}, {Ref: Broker2Role}, {Ref: Broker3Role}], PolicyDocument: {Version: '2012-10-17', Statement: [{Effect: Allow, Action: ['ec2:DescribeTags', 'ec2:DescribeVolumes'], Resource: '*', Condition: {StringEquals: {'aws:RequestedRegion': {'Fn::Sub': '${AWS::Region}'}}}}, {Effect: Allow, Action: 'cloudformation:SignalResource', Resource: {'Fn::Sub': 'arn:${AWS::Partition}:cloudformation:${AWS::Region}:${AWS::AccountId}:stack/${AWS::StackName}/*'}}, {Effect: Allow, Action: 'ssm:GetParameter', Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/kafka-cloud-init/secured-kraft'}}, {Effect: Allow, Action: 'kms:Decrypt', Resource: {'Fn::Sub': 'arn:${AWS::Partition}:kms:${AWS::Region}:${AWS::AccountId}:key/*'}, Condition: {StringLike: {'kms:EncryptionContext:PARAMETER_ARN': {'Fn::Sub': 'arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/kafka-cloud-init/secured-kraft'}}, 'ForAnyValue:StringEquals': {'kms:ResourceAliases': alias/kafka-secured-kraft}}}, {Effect: Allow, Action: 'ssm:GetParameter', Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/kafka-cloud-init/secured-kraft/board/*'}}, {Effect: Allow, Action: ['ssm:UpdateInstanceInformation', 'ssmmessages:CreateControlChannel', 'ssmmessages:CreateDataChannel', 'ssmmessages:OpenControlChannel', 'ssmmessages:OpenDataChannel'], Resource: '*'}]}}}
+  Bundle1: {Type: 'AWS::SSM::Parameter', Properties: {Name: /kafka-cloud-init/secured-kraft/board/405e8fc52840385db0bf17c26bf21d6eb09b9e9d1e2283ea0f9bde88b3c728fd-1, Type: String, Value: H4sIAAAAAAACA7U9a1fbVrbf+RUnilvbxLIwNJmWxGld4ky5IcDFpJ25gXoJSwYF21IlGUKJ57ff/ThPWSTpzL2z1jRYOs999vtx9PhRcJEsgouwuNp4LH67CksRpXEhFmkppkkpkkWZivIqFssizv0oLMOuOEwjaDG5iifX8CopoOEsbhZi9MvA3376rCOKFAahIeIIxyi7GxtFGebleH49LVptcb8hxE06W87jMQybhDPhNXqeeAn/vH3zejR+Ozh5MzzxxKdPosyXMbQu7haTjdWG9bYfxOUkuA6n16G/gBUF0zSfh2WZLC43bsOCphrD8uM8X2ZlHMlpZ+kEpuNZcVz6o99orS+njdPncbnMF9DwMo8z4f9RfIR33Mirrvbbb8V7eNbK4zAaX8UfeVO97Wei1/ZEX2z1xDnsQb2WC0oj4Q8Wwi8/9oT/Afpse8I/hH93PB4AYSD8SDRFE3pPk0U0vrgbL5eJu6UoKa4L+EX/woYuZtcJDD0RQRTfBIvlbAZziHfv9l/1vcb9r0cH794Ox/gToLeIVzApnFp8k0xi2vh70fgR1rwtzvFX/DEpYexkKlqtRut2Ivxb8eLFC1ggTQewegmbbD9HVEFoCTENEwBjEd/EuVqcuApvYsaYizy9jnPAGVxAV7yKy3ByRXg2SbM7ES4igPxFmpa7otGaFbAXgMAiFYeDt8POaHiyPzgQPDWA52OYXxZtD6adJvCfeHKV6oVZEFuE83gNYrwpPJJZsoBJYuh5/2r46/7eMCii4ONNtPKsXWl0oJkA42gQoBIJ5Zt5vLnoPQf0p+YwNGEEw5VWIFfmEUbouR5TdziEc2syZyuefKRXINcQweFtqMeiB/u1JpPbxWWJJPInZQ5IcKHRCo8IEKS3tf0d/LwCIODPnW2DcmdbgHafxGRZ4s9A+FOx405R1IH0i4CpAYjZy6zgTgD8HzdWYvulQeENh0zV1AY/JGrIDTLNpqIJvd5v+T+E/vR8E4mIeNeYMGSMZx9ezNZRo+AtIKFZZKUnyxgbhb8vtp/+0Nne2m5Xds4oaCPDIxqt77AI2jwCvfdMEp7XwFYSPyxCDQJ/HUWYzho8ZyGWC7UfIqJ5eCcuqjTHMOyKkzgLk1zgipn+gFF7FcyS7KoI59msctZFPCnTHMaFn9fyH+Ko9Jg4EDyBkxO+fxmXxZ81XJX7QtuWGi0AULQRklEEEOvTSV4U/d6zN8Aalouy/7S3LUCYlMuij4zLGW69T3GdZDi8XKQvnn3Xbj/YH0+PWuLxfbf1wzPxfe+HbWBBRfyH2BJmnEDAMmAge2Tgf22D4PUr8RrU3JN76T28EwZ+Uowlxs+xg5Zi9CtLQbyBTEI5dPTu8NRIIGR5c3wHJIGYo1u017FKsf9zTRcozsfFXVHGczkdoK4aUs9lUSXO+wjJtu7lmkxALo9TCJ5CgMrB3UA+FNQmjhA5kf13JVdfbSDYGAhj2rcCxHUEKOxnemp49l74iGtAqiBZ7a2TKJMEwzNO0gVwwQWrMIVIFySDcpiZqLgr3qYksuI5rWQC+hFwxieJ2alSUVYbYXE9ZhpTdFKm6UyUyTxOgX8+3RKsrHAbP8wSH4RjkaQwve/jbosyDzMfeBs8F42fj45OR6cng2OXAwIokqKszMQUmUSoAMB/AeOl6Ljv+Y2WtbL2ChljEQOnHy5EM/BfiuHJydFJED0XRdDdPGsl0a5oIbc832yL7mZw1gsylAFFmiNCaXlrJC1MSGAH1BP4QyCSbcLf9z+fHIFmNN5/tctYJrxNcU6IRge5XERxDgw4myWT0CB3eAsM9nXzrESNB/EmOAbdMSkBUrtAefeS84Wz2ZMnWirSGAVMXMBfZavxtIOA6Aiv47Vlo2QxRjVStymWFwDxVgM01mftmuag7DS+E4/+JYID4IFxvisILEFbpNMpqAuxnj6eFTG1V1O80Ctqi1l4eQlKqWy8ov8OD1/pfWA/OWBbZDnStPwJgEyn8B/YKfw3U0CQihTQ9ozW5VkDycnUQPLngwOFOWj2eAq+OQUeboVyskyzZPJ5bOYmX0Bgr/GTR8OlMwdhy/Ku32yS+vLHMsnjcQRUHucbUnMCfXULiJa4Gvzdc0Qf9vVLpYo17vcPx3tHh6eD/cPhic/jgNoag6qaiAY0lvJvJYor1HKa9C5e3OD748HpL8Cb8R9P/Nfg18H4l6O3Q3ii//ZoD03sLDcDrJlnGYeTMrlR+gMztUk5Q8acFD6/FHJjKE7tnSr+WhnL8KlXvJGELbJ8uVjAcXY9zav/WKb5cv7ZE5qDcEfDzee2XzgqMO0meQI6g69RAjDFYUHAApBEmTYbh69FH2QKk4gn7mGht0BijRa8QKEoMV61e53OZukttoRjxaa+1RSMiKdbW1swCKOvh/w5hx6wRuAnPfiPhATI51DwhjzAVQDYhlGYkYfLzUZgAxHk4iJLQSGCfgggBCBbpM45MFaSVprNlkA5RT9YFnlAz4NZchFw82AyS3zZgs+cD/xW3My78/DjeB5mYynit777/unfnjmmrMKQeEGKmu8jHGzUfyR/gXyaZynwFikoLPTXgq9h1iFo6cD8NQ7M9UCgxpWoa+8dvT0+Gg3H+28HfwesRrZMKtlFCNgEfIe1F9kJxSoOuSv37cv1eO6ssnk+l8210JbNJXTXiFyt5efBm2F/GiITrewb7A2z5Nf7B5IOzdDjZaaQX+659xSXseXpMZYZ2i6+nyHqzpOiQIboAzUkcckPcUgHBqsNfD5O5uGlVnrNhHRgPqEP/5nHGrw/GcyK8zxViCW3BQDLQM/FbTXv77sjUP7i7hDbrQCHSVusEBqZMF1mN5L6H+IZSvmTc2UFciAEICHF741eg3QgGCtdTFxzZx7m0KXfGJ0OToejoNHrYhPNhlGbQv568u4QmWvFBoF3P+1ur/DQ4xl1eMR2NI9a3xhXW6bLyZVpp5DmNk/KGGA/X5aWXSZVL9iPn+gDkxQFPIp8R72qjvaTrZ8VIKrGYTkurpZllN4ujG5LYDNkCVybf/gS4qQ1Y/cMUcfeDnSunoNjncmzwL4kwba3pBiyVi8lmKBWY6mRAr0reFQeK2KaIywar98dHEgH1ANyhLrzpOMsTydxUTwsVjSaUzc1udvbwZyMjGO0m+AvMnpbGeHsh/AmbFccIQGOEDSgZYAqdnAT5sRUSU4FKKM8wJypUq6lc4+fu1bvLAWdRp8Ir29XMALg/64TImuYST3R7AGOgB0fPrztcxsEpdGwqxYwS1q2wzQ24qPJLEzm8It3rI8o8ourZE4y3HLWbShscQ06a1tg/oyneQy2VxZOLB1AHvJwNEKWvcH7h+mT6fhiFi6uFaIAdylDoNtxGV5qVboAmbitpboPr1BZA0hkAIwy/lgSK4zzO9E8hXfvz7u/hrNl3BRnNJHvg2VUAtoJ7xDZCMjRdJlPYj+JOtQQbQ09sVI1hHoCzYB4uOt1fKe79JhNxhnD0LViZF/xJxrFqLIyxMA8u10o8uFHIgXg5YVyOwGrKkRj72Cw/3b4avzzP9ng++zqgG9YHaSfp88WtDq5tuES7Kw5Z4MXzhK9lQ+6B5cgLeAAsLec8Iuwgra469p22QywYh4vygBIK5mFFwkYMXc+tsd+ACh0T6FtKOHV1l52PCRoNs6AiiUAvQZ0IFsHoAqvyei6MSsFs07+6Ylm4ynqbvpg7kk7e05eYZBb7AiWM3nr0LIAhE9hPssUH4cMRWYTijp0Z2DM5Hycim05D3ZvezXdpfAhacVzWBM7myQQew38Bze3g5sjZINjBYsP1VQJ4hk0+OJua7d1m5RXQGVmPzwbg90agPorMgXJFU6ufNnH99lNCq3ZSwx8yrdx1z4jX/bi5/VAU4iZk6c3r9DS2GprCOE2TMox8Hfylup1e/bcbUdR0Da/ewAXMUiW2GAf/2EgoRfHJG0Oixv2TQ94xl36ZjVNsA3g2OToeIzb4lFf7YxPEJ7p46NDsDwZEmF5}}
+  Bundle2: {Type: 'AWS::SSM::Parameter', Properties: {Name: /kafka-cloud-init/secured-kraft/board/405e8fc52840385db0bf17c26bf21d6eb09b9e9d1e2283ea0f9bde88b3c728fd-2, Type: String, Value: bknggIzLxRJdJRIZ1zxZcni5CpSmxI875HqVa5HLBvIsUnJwyUm6nuSwoBOdpsgryPVEL+W6OyiY0Sd1ByxX3Kb5NXoLyQvSBQtkCfwz74JBOguXi8lVNf5hUMNlcasN82MthkbcOI78i7sNyd0ka65hrQiiz7JW5YD/4+bj62llDZYAlTNofrpG2qsN+6dsrnyJAHTNl+DvkANIKczXemHP2aawZFKCsMB1Ssc4dJzFXXEa5/NkgRo8ucDlhC4JOzJqCsJbHTHpP/BTomwTjFmNcGCwthTKk/3awX93+N8Ws1XvkDjDj8h6doHzEA8ArCtTbPu0LYByNeJuO2graaPK2HpEJNdxVvZhBMULenKIHTOEUEhYYYKPQPrFH1s4Ai5Umt5eW2+sV2GH28QEJAdQhGq5WyvEgHSgQoOSEXbFawQiKHEETHQAz6XvFfS1S9d3Csg1zdM5vbzNU1ABYeEFO4tpvkXKx2woUzN0UlJ7Zrp7mk86KDVVer8B3yO9lqhyFhksw4C4wpeOJD7yK0BDnq9ZECQ7GFqZpHmOJp/zFrWwrmf79/+T6LTY2mARpOLS5OLfltEitKhsHu7MBMgWz7PSjtupR7Cj+163+93TlQlqsEiohsBUQJbdQoB5ctnofeZFNIESAL3k8jUSrZptK7isxr/Hf3Z9o4ORP8a1i9l4aq/sKKulm9XpET3vr4ZWZbxbAeQb0SN63XLi3GBZxLEIwGAMLpZFkE2SAHTkSbggyuiJmmU7Nt8sBha5bYKfRmN3VQFX7m9XBT5mT3y7bUHTlVA97QgLsywOQZoAb4MT/mEL43XpIgL62y/FLdAlTxxHLMVu0ZACRqm5UngJNg7hrq1qul7d8LLvkTHx45v4rt9vVmi3ef7p/Za0MzyBRth6Yyneqq3rTBplHbhWTb35AkvbdSbQFsnewbvRKWZxVBvqZeumdlhjc+XpqdiM8n7l9YAl9b4Bw3T4937UGVhq+/8gfyD/T2dAoEXFvsCN7suDhg4NmLTy9hVphOfAwqXiyFo7GrL3cgu0rkMO6jUbz0hzj6RqCzqRF8WzGLNkyAfT+BsFOFofb6LwUxGFvR/bjcAK95C3yDYcKoyKeTiojMSt6Fd/TeJQMH65SP5AR1xV6yKRIbu6KqMkUWnUu7YV6/O2xSslhLJ9LFLQXImXB9JMrZvkJA4l1femFHzyvSv7yJTEt9C0A7K93dTbU8ZsgY7Aslj3JmN4sS+9Gl2jb6GROA9Br97629/If88OMWztSXZM3VFkjYZ7J8PTkWbGUrcS3u/kc+13PdWTts6wU/5gyubwxQvBLhjkVnCWi3gW5EDl6TwgOxd4yEtresmRKKBlnqKXAnRRZDqAbccjT2jlD+Zl5x2GVZpN7cuDny6DQAJlkNzbzt1vgs1V0IXWCAtog5gU6pCzDTjCXY0fbeU1l0+wL6LcZJ6h2irXbmGWDXTh9lIA6C7iW0a8+Y39yD6eRJ37dXy3fuhqUQmmoaGiOQP2mWbxoijsoPi9sLz1YVZirgSc6x9imUWokcJGzdM7IYcyA60Q7HfL+bjyxk5S0kj0anA6GL/aPxnunR6d7A8NNk1CMEAaqp1xvCEUdQxGPfnz2vqr/LjwZykqk8Cm0kj8bWtLnxhHA8Rz0BaLcGJQiiR7tszR08hgWsRxBPp9nJfJlMKQhQUidhRZ7/6K75X94JLroNWrohWx9OCXYmdry8hkOtX15Wg76JHwDwxK2k2kxou6iNybRwxXYfGb4T9HwTyMYh/OxPX0y+QEWgVm2JEhQUFibUk8EVsUI6BRYpDYwJLAwmkRkjz5pmi3mUUBSKS7uwK0qopJroVrOIn1A0HP1SREzyYwmRBDNklO+Tl3EqFUd8SpveHJ6f7r/T0MHWh8mofXoK5Cjxjp7162/2Z3c2VxFhwJF0DDHBz9ff/QDODRxseNe2ywGgOGAX6rvkClH8Kw6AJqTmtW9F+DgbUSnSEimxRBQ/7F9D3JzGAPNJLrZQT3T8Syn/+jc5n21awFvUT3JLz0Gke/HaImYb38KphZIyiAPd7cBSluLeoBSMIeJmE3i+f2pFmy4FPkWEEVARV/klxS9pet+JeT+mgPQvhXcTgYTMQgAJ1e/DFL8jslV5yesGKgRd8HDKMgdB9AG3cAAKCsXSWZ3kewKXt6KgtYT6iJ7OX63lYbvHvXarelMLxfxJHPG2VYVCFRFRuuCmJg7koMS16qRw+IEFhklb7W05poY5h9zWCzeKyCioq5PcyWKseYTx9qqR9TurfzjuMOCxao1qL+Uh/vgYkV37X5kBtnChN0tKC5Oerb5DOmRyoGhfmMSF/3wEpOB4d7w/Hb4ekApZ5vzFjq8YRcI+sOLKA9HOXxZn/FHlNJYXJRoCnatNthZgP/0KCecSXuHewPD09h+r1fBof7o7dolR8fDPYPndOQo8JiOkI67wmqbZP3pp+pBBPM3VqIZhH8jo9FgOlZVT9eOJkV0BnoD9V4hPyaqw91lg10KvaDfLmw3nQbjQ0WAG6E9Pi3V+xawE4VpHIIQyLvXKIpNUeNLg8z0ST8U0+bYviP/VNE68hqyLxjElppyPnZVhPIPFyWVymolHeSZhUsgt99/N/PQxAhAs8n6MhHKEMRQE5PGEmTvdSWRAbwwHxJVMT8LMQsAYH/7Aofc02c7tqthU6dvQG5sxYprvsGWSCOBH2Oh28F1yTI3EH0eALXwXUnlwvQcAvMafq24iFwRp6kyxnb7dQlFBbVdMUelWCgTxNja/QHc1xBrBjtd0qpx2jhrlIV/GVb2yt6W/KkpdxH/ecWlVpVoiBhdBkvGEzh7BK7Xc3FcA+gBc/SrAS2PAZmFs6h2XiyBJ6+e4z1IOsNwCCY7KJqGHE7XA5sT2Wr89xwSPBfa/Y8BvsRXgI3uQpp3GJ58UF4wd5hn1ye2Ik7YqYJQFfh0lQ0vynOFk1xERbJZC9dYPITPC/6E9gFAHPW2Rvsvh4cjIY4wLsivIzNqyi5TECxHsEKQ0DzWOC0wK3fxHf7EdjlcBxx3gccuJKeAA1VtwWMTK6a+592d1YotMDegJ1hHp61y49Pt34ACsG9qm1G4V0hfT5FXGon4NbHv2DYSR8FoJSLyvAEQVZ5CCujDF2zQqICCVYkH4OGYKBwhE1uACznZHqHNARNwtl4cgWgxnloRCkx7f6VRGLUlXFJVhMSlEafWJPpkvvTBDCXPbizMePIJEKgQJkLd0n/oKRwE5QlNKyugehTWA0gCoqO0kZZbzcJslxJwdUYliJcqTCQEr9vlLseVVn1+d8+5+YNYAOdySwBNMI/pbeipwSOuF6w84UNuJ5IZLhNZplY1lubRydGDyYZNfszhWZxhi/lk8s8nIYL5L0sEZYJ/IliwWdhQoMCroHAvIqXoOupBdG2rtKi9NRQmzRjv7J4aErvpUUIsmk8AmN0OD4ejEa/HZ286mO6vZZxNe9J4tU5BSgnWYu8SjdXq9Lg9yqanPOCDg+QkQ8QCzMKDGzgPwI9RqR56h4BSc+st22pAT1KHQLePw+BqC9BmAN3tkUnnZ9ymVGRF3nOOipyy8fcNkaVWY6GuKhHFZq9QRNUFnpVllmhVkoym+mrzJegbfDobg+Az4dr1kBlspX1jqbsAlJkSHmoR8LSj0+OjlFTAuWsiIHNEw3maZlO0ll/NDrYkNykK90f3XnRB0McTHEgxy5qJ7iMbnmXxf3jN3uj3rb7AnePwVBLsQmk/00fhNsDxTl6rvqNGuzAlrT9L4/OsKj2+OzoFjBc1JApukBxl0BZjmqoJVc3ipnnJ38C/ab5ZTfM0BnPqA9263yeLrqqCS27+/NdGQ/yPLx7ZfVFEYis9QYd2Tr8/PJLp6lUURf91p2cYRQBlyvignO6bceTknpOQth76XDq/0v8jpn13fMnjU+74txN9dKjPul39o93G9K1xkn3NW1eHY6sRnaNHKlQBPedZ0+FR8ItiqM3SuKjhPWkcB/MSooDNO71}}
+  Bundle3: {Type: 'AWS::SSM::Parameter', Properties: {Name: /kafka-cloud-init/secured-kraft/board/405e8fc52840385db0bf17c26bf21d6eb09b9e9d1e2283ea0f9bde88b3c728fd-3, Type: String, Value: 2I87JLUZt0h3RFJQPxUH+WRplJOity0k3wR+hnvF5qxfoqCJFze769giLAw6Oj7dPzocaQloUag8gOwOJNxiB0muefzP01+ODpsbyZymRJ1kllx0RFp0QHh3BCwL/gNjTMoO5iFv2EYYYCOgMVpg4WzW8oxG3d38EdVoy+6hd2Cy4FZbnvQVtLuYV9Jq41TdV0eng4ODdnWCeLGcxzn8aM3DrIUUBFoyeanGZTp+NTyhvzu2CC/a7Q1AyDyhAd7z6oHaJtct7+X+LzvFf//ytNiHxWx3xE5HXHjfbO1EnvhGwFQXcd4RWx3xFJ//owsiHtrNYM0RSLy2eCLgX8ZT2TaiJF1n+vMN5od9UZl6Hyfd+vh6OHyF/6cF4NhysTT+hed1P6SJebih2ASMlxbo607ydPHeW8cC7xzeTgBdWt6ynPq9Z/4FSjg4tW5RRsgwL5bTaZx3ycfe4kU+UWfeBeWx19KT4UreJpdX5Z0YZFd5GkEXUGEE9Wp3QcUFTtwCSDMGKfsgj0HfDt2aDXwhZKSNUpwNtdMr21oSay4BQUP6ydSPlrHhBsU4igHzMNeGJm7gfymQgfpLspBBU54WpCUleFMjsf3y2x5He2gxjXv6d9dv3HPrx483G03gfKuV7eznd7Z9z+z2G3JX0hCPjWaxK1aWl0lCxadWVsEZ/6aIu4Ge3Kqr+6FCD+9Ql5YVOjo7lMDier5pHCWosW8fTbm7YjyLp2WbLSYYCssca13Ha25j33Ebi0B8/+y7ra12W1d43+Pwuz6wyRVse+cpYIqOeQJl7WwhvOUGXvRpTU5Q3PUHyC1iHEoVC+kqk0+ivhTMSieR3Z18EqrSkw58ol8wCx00SwqRgWaUpYhTF2Dg4CIxCS0k3U2O2fXcih1M5uf6TzW4FauzT9U5TnTRwEP08NL1A1L+1UUtcK26OWVL25VKUmnH6Nkn28/zZvD6zWB8sD86HR7CGYyGe+9O9k//OQat4vRo7wgTwI9ZKyaPSQe1yHZV1OppH/XFJuhfVTnrEJrMTlB9gKrUn+h4ZtSUm0XflXrZRRnXNY07nVX3LyttFlGSf5qqmmTQPl1Mk8svVZv5fogxf/gXbe/yzkcdUgK3ME9l8bmVr6gC+SDy5VTsiueNovx3Hak1HnW7yFUeZx6jQgGnif6ZCqJ2xemVVAoABiTjynSeAiO57Zp0TdvzXmE+XIdG/KWlHThoRt9/wbPPkSoulEWZvx6f8ueomQt/Z6tN3r7VRtutRIWZUwC94W5fOd72WugLrxRQDK02TMXEGFOsKqZUu6+KqFC3viYyt/wGkEtW4Jxw/cNqpWtyRtgxjgYlPoMJuTzHCb64mzCJSJzPgP2rRQt1FKZyE2ihKoZCngk5BLJozm990ZdgwAVhhd32Slh8Hh+uxwi1i6LOPWFyMFAvhvY1+RcoVHDoz8gMLvXihM6H4o14vIwhcRURzyuZbHUSzhFLvZV4UbltxNT9mUKZpisRqGaWHEhUXr5c7IpiGaUW+1/n+ZoEGUpFPRHWJK3YLijZWFa2ox/WCge7I7XFaUqM4I5yf+UKzXrUWPa6DBV+1SpAMMrmXZysiGNxe/XQdFqR0zagEtz1sfGvO1w6VSPhPJBw73v+D+fdzeCzJ4jFymC6YvInEP+3NFaQ6ThmrSeP0BLxd6f3dOcZ1pb6ZI46i6y/rcDg1N5AIk6h8uZCcReHYC+EUxQ0t1fJ5EqcHozojAuJXU6ONoEfRUsFokLnsY0pF3ksIzdghqJdHyKvu+/5yvzTMRlZW4JJfzInrijm4hIrGtHDHrP8w9WCrjXJ7zKq4vWV0Bu8AzWfdYjByeDtkDLfVAbbsRqBk+4qiXUyS4HFnIlPUE2BBJZZQt1EKm5R4mVTSYlZWgVIRo5WhJwpq5Nt83QWU7I2jS+zs3UoxWEx5EezztWKjMYPloQ8EAw2RO/0lgkW6EhwKrdcfZcRBwX7csFNVZDoAXczyMvLOGc2rr3+aIbSctpdTx4z5fhqxED3kUMf5+7Z1MFeXKWzCLPkERthURrgk2UOKFriM5Upiku3qxT2p1iIQBcbhJNYH3bKqTSg3UVwhpQqXSzCrLhKS13AQGn6bEhVWYy9A3u2IyyEuE2KWI1O82V5fJOky0IVRGOiPz3XKCtVIoa7wg+MoTqgemHcNZxHRyUKL1p1LWX1DLp+yAyTN2P1GB1UhHLRhKYIVeMAii4L6zxlXORFPQpkywuKrBFz4vmkNlrouNML2y8+2v/74eD03cmQFf9KgBIjXfGz72BpbVFzeUgN87b2wZwZJtER1KrrJ/j2bBFcNrVXCjhYOJc5OnI8IoLmGzzoEWvo9+Jh16X0D9M43RH+9wAHe5tGy1msCseB4lbPcVJMQcRgvSt3qjWjIFsnKOrufLowxk+nU1DlWSLQE1Y8ZWq9vk2tmmrvXKYzOnp3sje075Qx9cW4Kjg5e2VqoVwvqK6Qw2SQlp62beVE6IxuT914o2o8TSj+kbAnqvoKlB83kUlyynZYA06X7iGSeUeVW23swltdlY01BJXVrOc6PrC0arkqJj7o+npTRuPWS1uPnRxGlX49Gp5gUdwo4IaBSfAA3r6gsjlOP7Qq9839BNrGFEKXR0h5rfi4PiK+mHDtiExRej3krMILObIDN2mQ9ptN60YW/CUr4MiJQFAljVA82+I0PTkW4xTXSPBIlVJilZKriqdwMexpkpWSqlKnWEvmgNl2tlTGgrktxhrMnCRXMOxITPpyD5Pn4wLlnsvwOd8FbzED4GK5Dphdx8Phyeibb8QmpuRwSqX9jGs+XEispKjGZAJ1rOoqQOfmJHUKfEtSFqOLwL5gSd/JZmCls3LMKusIwkXaXhB0AmFwFLTcBdqiCkmRiVQSty3jLQsLtAuLSHTkTVO0Ujmtdn30GwQWYd+F02+qkn4Uxr6PHAH9XFGMmbGn7A8BBTFlI1IVXDbVZRaHR+OD4eAVDqSuQWr5vU90cUhzo3riDiAQC1H09z0M73TON88ujLvl7IJyfQzm2yew5ih0r43TNaJ0DvRrrK+A8oIT+SfYWmoJwSOQHkFDb+bTfpHbrzPkwvcHR6NTf2XXspmKUJjf5m4KCdzJv4gHLXX1FsWhOMRrYGBdWngMsrg0Gzl7czZ6Yvx7UkyTSb80rj4rN9/4aymsJbHsQQSj7Gi1pxBZhas9rcHYgNKBndB0YpVtSs7jOgQ4bSHi6PdDVD/+9Qi01pE8E9Zr5WgE18Y9DoDOfsMPVnZilDIkOuLV4UigRpBHZGpggKxrL3JdsGG1bdxvylpC0LEidP70m+Qcsqp15Y67TamiOzizzn2B9yr27EhvmszUr+LqZcGgZZDYHIxufCEL5UYg9Kmex2K+/X8Jc0r4EjBaglqecNt1AqsNcs0RrQBzB1QRJYASGEBX7OPi0JEwS4tyXaOPZ8DXfL6arNBrt+p1rSLQBm1blpqRLRnnoSyF1siW6lsfVO20aPBSdSKbM6dziAiYfmNTu38t+EgUrEDVDsF/LXOS+oRBZQVfeTsAsZLIvSHAFMXiC7JxyUU1R1uHERU2yrgGdq8L9Q6GvBnBqVCY4CrtQnmHp1kvAQeoawLw0UYq1yvh6GwwWYJyvdLZKnGm7alsWZcrY5SBC6MxxHB6dLy/N8b7/hD1qtcGczvDcbFI/f6/3x2dvHvrb63abcWK1EzOmlzxZkdQTLZTk7O9a+6YCcZqo3p0fyvYqvkf6MiX5vKmygScv4lV8ZQgtu2msfEVdbX3sUXLeYYVM4BAqspRryOKMeKbc91irMb+ZBV8pUPRfD0ky2/8iWH8ySxqP/J2+e5GSz5gIrCNAuoGoeVibMVWmHh8asm+IvUnx09kZ4quzPjaP9/V9KQdxCqB6rwuEvtypC7P2FUtu3wd2oaOWPXwGkkuYcOhN4m/tSrLNiGhzwZ7ongaLmelo1HwJZV6fLqbcr38kEU3ciG8p3oW0yUB5Ad0V+BWhLG1ry8+Q436hy1USOVd}}
+  Bundle4: {Type: 'AWS::SSM::Parameter', Properties: {Name: /kafka-cloud-init/secured-kraft/board/405e8fc52840385db0bf17c26bf21d6eb09b9e9d1e2283ea0f9bde88b3c728fd-4, Type: String, Value: SmCLWMFMwxQfuK+ui15j9rAr76js0ZYODz3uQ5etGYXzXuuLUn8m3bMmEAnwtlVhXeVI6WxFdXN8B5p6u5bXXHmtd29ciPIStcb9aO+X4dsBS3PFAtfFLXkCnUH1NYiSP8sBfcZW0ZDjYtWJQdweNuRgH6HlMutmKQieuz7qzeGkJNRWQyI8tJL28TVC016tFkgq86KmFhRwPrkBLVAnZ9iOSMr0r5SFVopBPKtSlESK9GbrKddKR+3CAjssrHqM8XJQqSHW+8Lrg1e6TEyoTYGAkHc3ylrY55KMqFSBpyDjTLBbrFjOVWrtRPT8ne32Guk15NBURCT/ltJZJdzxTQEanmorypH26ZPV1h7BmUY1sYuVHJCamDQ5nNQx2izD8iWq1/KMXvIfXP9jrtfHLwKQ9sc1Q6qFqTvVffS9PIbHYHbJw3i2UXX+dHW9zvreKJ9GPzHJKDIpR5IZHSIwhfUSYFwKDW/fkfNFFBTOwDW+GdqrjU62G0wVQP+uMqbGXCLdryZ9uymVY64qYCXI+FOrg3zeq6qXZYokamtRupvHJ/u/Dk6HmJDsFqXcZ8/tn3+sKtPhFIY+1a03FUTv1R2nKqOST+xblW9YAlNHjCl7Hl4PQKek04X01S7ythl9BSUh3VpGV32xe4WFfRkXuDbP1JVx7bAMxyh8VFEKVej+7b/JrWQmKLMJEF1rqaBWFvVLSmLTC5lk+rdVCq54iZ0yFlaTPdhiVfqEKi3wnNve5Q4rhTefr6mohhTWApxtxpRKoUZ9nPRp7/vvTJjUXG2gKVwLWZZANm/xMdlDxmPZDJrM8AMdyC/QvsCfjqMxjDjeKc8ozLLZnY6AkqqBwY9q/mHI+VmgHxWxurq0Wt3GHS12LW8Z/UzZmrmuj6aov16CXlk3htFvfSOgWhXdyFRg4dUy4hIw1Kh5Tb66QhG0Cb79X4ze7e0NRyOdf4RXZSzVTW5fulzR5zWpyO49/WK9zkczA2uYfOvaRt3m8aagLJZve3YmBSreGrigIf+KAXdaP91Ty0q4boCGXlN/MIgiuU0y+czllaqtDngz5sjzsNmKvmmXSlkw6q2qWfAuarwNqq0SIvEHo6MqNvG1KJSNbOlI9yHhvbWmMkVKHnkf8NgaiwpTtGrpNFhLhK0kvrI4rGbe0du+Ea8IHPVwPUG2kpZnMl3X8tk/S4JEfyalwA5hmIZOfXL924fGt4l3nW7tE6rkSi6QZqO4vz5sZdTbK2Ru+69HfX1hIfbW0OU5sDUmiSZ4h9qLislhSwGtm3G0kDvg5cORrCA3W7bvaSLQ2NBQAFAsn5eBeT00pHKpvlDRZHMG7coGH9XlfmiBW2ch5fpOtCIm+8fAwL3WK79c0pVB8kLw+95jUrFWhnGx7OuzZLBRbh5mJFX80hrmhQo+D1FZEi3ffx/6f/rnT9rix+BscdajeDD7doT18Z1u2zhCmIHSHr+Uvyn36WPiIAXy7vVS3v90vnKsFBXPwjqnwtEkHU5PcLLfUq3hVbi4jNcsh7VkJ3M8tk/cPjSZEkth898D/DRDijkd6l64LE8RqB1xsaSb1eLpFG3xJeDnjLMqlpgIVfGkMlNS4PB2RdBUfrG1FSk5V0euD9koEkMl2tFHMRhR60cxmKk8SxalmGL16qLqa+FHeyeDtz5+Mg4/6GMvELPjauvZrZIfuQnR5Br45kMd2FjSG3M+MIKVdr7+xIgsppdq8Eo+9H3zvRH62hXmXR6+Fv+Cd1qmZnhDXM5uskD8iLdK+R412wUFW32nCcREK8Evqj0XCeZyHr6GP548UV8bkS0+QItEPBG95+KDavXBbiW/S5LQErBEi2RzQGL5A93l9XtLP/6k19gO1CdB6DorWmCi/vjAezPf/dBcyuUqktvDP5TL/9domjwnFoNu1zE4akRJI81CDPYO+E5HKmFkCayj4pZ1qsm0aoHa/fAjbHazv7YU6mIyshklcNsY2kkz9iTJq2XhqafZAec3djdJzuMBTJIMQNk8a3U3z9pNymnsbjrE0O9ukgkk8Ms7KkZobQUHX7GTokYyrzYMI5Snx8Tymp0w9iIaPVpA3RyK2N2VVXKJKgBwDOGhIiyFgqdYyGmoCYHivAKAtDssr/hPSVb65VkbAAOIdHYA4mYozraJM9bQoIAWO4GeBzByUYTkYgbTyf3pm2Yt7Y5Xnz3Srx6cCPgK3hMXqKZX1id+Ag1oZ9eaNvut9wP/f0CCjn/kv2DP1lvYwxL2uTzb7gQWyMygDCQs/5V/WiMz/PCS0gKz5FwQEgS/OxtamHDWE/opFRQTcPWAwganYNl//kS23NS7/7tuA9pAkBl2YvTDdV0wj6d4xzLTNat8tdqebUNKfGUVrqrnAW8Io+ghtdDRrY1gcEZ8iLQqRady5U/6oGho3c/S0I0KqJS/ulRfHR6UwzkRwqpvfLdxL5s9fk6+ZhsqivzMppzkxlqRXqFnhtv/mSopDzK0FUl1Y+K/oxZizPPLuqA8oHV90IpCVByO9T5VBw58MwOlYouHXKP63NLF7I5Zp2X14Z2wF7HUOTGyEyU3SbQMZ7O7rhjFFIEpAsqFjLtzDuMaT5kddPDNVQS1l8csF1z0T44qQR6t9TC9Ui618os3DciktopSTFNtVL21/BTjfU77tds5NAgqPkHLf6+veME8AB+/i9l71q7c6vFFN7ZmFfcP+jofsa+zae72UndIWv5/jE/8hVsgpe/O1S7sD3L9tdI16/tbdkCT40LaK2FJdzeI0/NM+u7vgSu9NcDxgtcqAf4npXUKldzCOrySxyqlo4g2Y2tRRsnCWK/WZv7/F0S338Yq4ucAyNziyheyrHm2mQeq4mew6S5m8bxwv2BHi//KLydZiamNSlKr0jRpWrweRObwyXX7vlpku+pdpx62C2o9KUxN4tVYyvW+c1147STW8neuKEy6QDVBPdcl2QpEdNkarbC1Vpbd9j5bly2BqEZ6QDzSSkwj/Q0uvTZFLFbaMROLlb9SPUInb7jnWR/voxZfzPWrQNuudpdfXLIlk3SXqvBA9btMks1Y33vqNwCrgimKPfsDQX31bVP8MDu87IrhYgYiM7auoKeb6SnJWjonouUEKQbZLxOI/CRrIG9nhCWwXy9N5+b7Y+6XjCqVXh+nxfgyT2+nxfrHUuu+dYTt6ccck0wmopkBq5sBdIVfNOuGkKhtRnE0Dz5/+kSUjPaqZ1yHp9xGmJg0j8MCCyzoGwEmuV+87IvvnTJD+hoW5nPzqk+HJ29NmrrWPCqt3uwfHDxI35UVZJPY+sYuXvD6/dPKZ9VnVEMN8mGGtZmma5H8GVs9A7G91W6/1WJTHqS5zIW7qe/TTfG+PlXo1ZeBxW3zlfCF6Knr+CZiy/9B6p4G+BXNfp6U/R++t+MvFuY6TFC2faYg8llw9Lk55Ye5YK6jRhlp+De/kbb22a21C2223Qtt1un6M98s4+8qippvezl5CWSNVHZgFUrQd878QkWCTQDd/YK3Qwz/Pt+a6hKWj3p59trqtosRS2u71oeeAXUEHV3Xczel6nDr91P76TuzSabuBwpU1ok9QBrDb4LbX5ZltEHuip+p86eWl5lx2XmlPzmx9jnGB74Fa5Rw9zqBtRmrcXPrRusQhrQTKWBp1lcna/HvIfg64Q4t8e0MDJVy55ZbktOnX6OekTre75FExRnG6gYF6Sjiz1KvvNpQn2UOfnI/+rKpHyjVUP3e9EHQLDP7gUyg1U+mMdXQmQeAnn6UYH2HjAmqnvLDsWYoO8nR/eixtZ4inZFSWeD9RmYSN6eyMpfqpuRvW8G0cX98cvTq3R4QId//5Df4zaoygPJXMcS3rfCmHKnZdC7bU5+5opcyak0Z5I1NzBb3/ZY5zE/mbsBPaoXdTV+dBrlHnVhlgTfU+8wZe7u0JNB35WTu16ChBdvET0RvZQWG05mqOqnHHCdA3HNRRgPDqoYxmY4BJvlRerQPf67qD0Kd31eNoRp3V1861a8YTAO4Mtga}}
+  Bundle5: {Type: 'AWS::SSM::Parameter', Properties: {Name: /kafka-cloud-init/secured-kraft/board/405e8fc52840385db0bf17c26bf21d6eb09b9e9d1e2283ea0f9bde88b3c728fd-5, Type: String, Value: An3FWGE0TxZqIBnM3pAfBxhfLBeRLleS1vj2tptk2IK/iOk066IqzbbnXJfUJHcAJ8xsUHJwemu5Ft/B2929w371DkTbvThAISaTNHWCqM9EXb088TNT6Asr7bFfSXt6T5uT5t0J+afkxJv/7sh6pf/JCJ9bsKpfe2B0Br0zxp5KfP1LcDAPfsMrxb4MmZqZ5VBfAEhNRz2l455PIhokihd3XzHGAF0BdRuUedsPb1Fh3dfP5Wy0iqN4V3U98QAt/i+y7Rjdc4sAAA==}}
+  Broker1Volume: {Type: 'AWS::EC2::Volume', Condition: MakesBroker1Volume, DeletionPolicy: RetainExceptOnCreate, UpdateReplacePolicy: Retain, Properties: {AvailabilityZone: eu-west-1a, VolumeType: gp3, Size: 100, Encrypted: true, Tags: [{Key: Name, Value: kafka-1.example.internal}, {Key: kafka-cluster, Value: secured-kraft}, {Key: kafka-broker-id, Value: '1'}, {Key: kafka-requires, Value: 'release:8.3/metadata:kraft-isolated/security:on/quorum:1+2+3'}]}}
+  Broker1Template: {Type: 'AWS::EC2::LaunchTemplate', DependsOn: [Bundle1, Bundle2, Bundle3, Bundle4, Bundle5], Properties: {LaunchTemplateName: secured-kraft-broker-1, LaunchTemplateData: {ImageId: {'Fn::If': [HasImageId, {Ref: ImageId}, {Ref: Image}]}, InstanceType: m5.large, IamInstanceProfile: {Arn: {'Fn::GetAtt': [Broker1Profile, Arn]}}, MetadataOptions: {HttpEndpoint: enabled, HttpTokens: required, HttpPutResponseHopLimit: 1}, BlockDeviceMappings: [{DeviceName: /dev/xvda, Ebs: {VolumeType: gp3, VolumeSize: 30, Encrypted: true, DeleteOnTermination: true}}], TagSpecifications: [{ResourceType: instance, Tags: [{Key: Name, Value: kafka-1.example.internal}, {Key: kafka-cluster, Value: secured-kraft}, {Key: kafka-broker-id, Value: '1'}, {Key: kafka-volumes, Value: {'Fn::If': [MakesBroker1Volume, {Ref: Broker1Volume}, {Ref: Broker1VolumeId}]}}, {Key: kafka-stack, Value: {'Fn::Sub': '${AWS::StackName} Broker1Group'}}]}, {ResourceType: volume, Tags: [{Key: Name, Value: kafka-1.example.internal root}, {Key: kafka-cluster, Value: secured-kraft}]}], UserData: {'Fn::Join': ['', [H4sIEAAAAAACAwDtWVtvo0oSfp9f0dKs5IcNGHyLjWTpMJhMOLGND9iZya5GqIHGYcLFyyWZnNn571vdYHzBsZ3J6LzscaTYNFXV1VXVX1V1v3eCOHc5J448f/nuPXrA3gPmikE/8jMJ2Un8QBIkothDKXHyhLjcQ4K97KIkFnnyDYergPB+lJEkwsEFCnAeOffIbttevy12QfAMpxlB2T1Byz/9FfL8gCA/gjHs8u+eEj8jFh1LpXccWuHsXkJNkjnNYooodknTjR1QBFQNV3FK+OcweIcQKJ6RCNT8LzwgUDB59B0qBbEPfZ3EQUCS9QhCfoiXRKKvvCAHXj9yms6KYzNJfb7NCxUpZcd+RBIrwmHBU4qrSN6jOayJyYTZsxSW6KfoESc+tmGJWYxwhEi4yp5hEOa7QE/3Ppjmhk6HEvKVOFnKb80YhjhyJfRvEj1eIC6/QDfy1Y1syaNb1Zhrpjqyxpo5V6eqYV4UNqpWUpqomeTRl0oiyPGTOAqplapBVEqd6iPV0kYSEgVBEGuvZ4auqKZpGfpYNQ8uHyFlvAB1DCZlNnkye4v2OMgWN9+ip8+P9uj601NNrKJP5yByDFx/LHRjMbFudRBhlmr89lJcSQNh0L2gNK2SpnWEpl3StA/THNNqbWFrKk/owgstaxyVI9YUUrN5WHYl0FSVhaHN76hp57qij62JPKvYTXNcYx2pV/JiPLcMdTbWFHmu6VPrSlbmuiGhdo16ok0tbWreTZU1AyjXqpHBRNaNemeCFNWa381U8N2NYoonKMd6ocD25mwCKCQQ+E26SfnVKREz2TQ/6QYEyz++w6C1O/rjIPPcgBA7QwMH818f0oMilLGmTueWvJhfS7Dr/pP7gGM1SvpaN7R/gaOUMajE/C+hOFnyeIWde8KzCfmQZNjFGeZxnt3Hif8nSXgzg32LE1euhuqKLGYgeWGyiFkAVknKdMgk1kivVXlm6bM5EHKfw29dsRXCj8/SP9VvfqZHep7p3oSEcfKsJkm8mWoVJ1kK6NGgYchisbGBgsc4yMMNOCLEoSZdRnOzsTn6LDUBv5qBb5f2pWM1Ht4hSeZ7voMzkm5JkOqOkZJ4A0ffsgRb93Ga7ejx4panlNwS5njCzxV9QtIMJ4D6eQQpI+XSLF6ttvzJ8pSfPVvxKqPGiGIuIk/cKvEfIccswQRZkpMtyzh4ZblJvAJieTxejxep75dkjkJU9Toi2VOcPICnvrvEw3kAan7HgY9TQr33kjW+/PjxWlw/hel7iv1f4/kHQ78BIkNWbiREcu4JwowTtzfne6QEPlg8RXlKUAEq/LG8oE3BEFN5DJlB4Nmf1AJtOxcF79YwHa0D0oGsvyP0RdPuzXLMBZ1Xp6tKAYDW9RymDDBLn4/kMsa3NvOOUzYyD4GybimGKs8hVekzTTEtdSp/GANPw8NBShp/58y/cyYlpRFYhMbImqjKtTzVzAmwmYohTzjzWua6B0wNODFVFWogE6L7M8QAXZJFGRvtnkA/jRP5ORWFVidkmXr963SqXosqpYy+4kfMrzMXsxIfxEs/4ovmbHjAeV8xTtnrev5n+79AgcYFarAn9nBGOVCAxU9WAmXSPF4FvEfjolci6/4yIRAryIfBTSnB/8VVAzxbywQ7xFqRxI+hC+uF1ds88EOf2vZ7FNNOtUhugrDZfi5ZkchNrTgCB2xW8eVXlyUpbKoQcwlZ+mmWPJ+sT/bpj1cqe9SHV1c47WSTaSrX6kSGHfURsN64s651c17iw0uuO8LNtksBaR90HcDNgD0IwHDLsAEQC/JcGX2tvbR2RFQtxTFRZ/KekRLOZX9tnjhX7vnJ44TEn84o+3K3Kpn7LFtt1UB9oS9e0LF0d7B7RFpRU0D+nstTRd3yIpNzhPFnnHe+x9jsJ1z2i/z0S51T6vTr1HmboK0aBL619coM9Y+FZqij86KXVY0ni8EaWL21BRdblyyERRbX7B9NxTSeWVCfk4p3c+s+kh9Psn9Rl1wgee7X8tDy3kl4P6YK2jhrVnSPIt89koDWdG/KPGVpV/SypiWUWWfnAPsYeZVgqvzyQmapcQIAzWjPppqnU8tR5rPbjTP4f64JOUPwa1uTl0W+sWHZElxs5PU+rpJMrQyC/bglhhX9hZ3H+kdoCa90Y/uIwJwZ2vTjxqe0JSmjCruhH50i3bEUU3mhHYZBFnE7ZpbYfYl0ZmFQ53+Dl6AbGunTMZixwdBgi/Z3+VbeAshWt/dKgAQPsPQuvB4JKzB5GwTmtKFEDVrJS+JOo/dmcHzpGot5DFCrfnn1YTEdjdVho7l/Cdfcga2mHUPL3OwIXdL3nG6r3xHa/a5rC7YnXjqtnu21RLdHbGFgD8jAFUmr1W8TLHgD2yX9vt12Llt9zy2WWnp62NiZonhXntNoo2FDLEfWqDhsbMMh4rjy3qq8SDy4b9nBGb8CE1FHkrQQCbPPzGFjhZ0HSBopsvPIDQhyAuyHyPXTBxTGeZTBz4Q4WZwAIypFogfyDA/UwegRGjbvuWxeUjB9mj7FicvO6RJuO3QQdSMdBVZ/CR1HdWmIgNl5iPNy+RDZgEHy2CpVLKl3iUbqraZQn7nksZm6XjF6q48XE9VaLKjt2qTjDXpE5Lz+ZZfrOU6P67a7lxyUB9ix3Y7bdwcF20RfTOdUFsR7MXIFVe0Hq9AEVCjPitOLKMaZHxL49rAflPp+mlJH7sXySJ7L1ghqJVrwANYOG3uH/WjT7ZceURVDnQNhHSlQDbjKKNInM91UrSuNxe/Ji9tdLm0ifwS28vKyJONsP5IeW3xH4Nu/pfcY0EUi7YGL+y0BbNjpOz3ScgYDh7QvxUG7S4g3cC+J5126dk8Q8GDQ9lwwM4S8fdnttUSydk4Z1hQmwXU7BimTfGkHlkbgvbWOKg6SxyqgYeTHEedhGo+oXVADyOqmBta6GzbWHczSz+5zm4cVNfd7chwEsLW5OCKVLSYa+L4nOkLrskvsjiC6nkBETLBrwwI7omjbrY4t4n5X8MqlrP0Kc+7IZNsxB+R4Luhomho2Xmq5C5ryHI9WK7IB9AwVTkBRqTvN4le0tN61JovCdd3Efu+nYDZYQfkmaDeRV4U+B5t9ZRMkqyYHscApHxTE9nVtMMQODpaoiJmahsUVwLARxEBFj4nQcbP8LtMQ2I4LVh1QPHASHK5RlHUp1ZnjsLFz5FgQzVTIqGsvtF46sX/xjuPNSEvnLy9mjmjBrluOXrQU0opTfkC3xrv/AQSXoxREIgAA, {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}, {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}]]}, SecurityGroupIds: [{'Fn::GetAtt': [Nodes, GroupId]}]}}}
+  Broker1Group: {Type: 'AWS::AutoScaling::AutoScalingGroup', DependsOn: [NodesPort29094, NodesPort9095, NodesPort8085, NodesPolicy], Properties: {AutoScalingGroupName: secured-kraft-broker-1, MinSize: '1', MaxSize: '1', DesiredCapacity: '1', VPCZoneIdentifier: [{Ref: SubnetEuWest1a}], AvailabilityZones: [eu-west-1a], LaunchTemplate: {LaunchTemplateId: {Ref: Broker1Template}, Version: {'Fn::GetAtt': [Broker1Template, LatestVersionNumber]}}, HealthCheckType: EC2, HealthCheckGracePeriod: 900, Tags: [{Key: kafka-cluster, Value: secured-kraft, PropagateAtLaunch: false}]}}
+  Broker2Volume: {Type: 'AWS::EC2::Volume', Condition: MakesBroker2Volume, DeletionPolicy: RetainExceptOnCreate, UpdateReplacePolicy: Retain, Properties: {AvailabilityZone: eu-west-1b, VolumeType: gp3, Size: 100, Encrypted: true, Tags: [{Key: Name, Value: kafka-2.example.internal}, {Key: kafka-cluster, Value: secured-kraft}, {Key: kafka-broker-id, Value: '2'}, {Key: kafka-requires, Value: 'release:8.3/metadata:kraft-isolated/security:on/quorum:1+2+3'}]}}
+  Broker2Template: {Type: 'AWS::EC2::LaunchTemplate', DependsOn: [Bundle1, Bundle2, Bundle3, Bundle4, Bundle5], Properties: {LaunchTemplateName: secured-kraft-broker-2, LaunchTemplateData: {ImageId: {'Fn::If': [HasImageId, {Ref: ImageId}, {Ref: Image}]}, InstanceType: m5.large, IamInstanceProfile: {Arn: {'Fn::GetAtt': [Broker2Profile, Arn]}}, MetadataOptions: {HttpEndpoint: enabled, HttpTokens: required, HttpPutResponseHopLimit: 1}, BlockDeviceMappings: [{DeviceName: /dev/xvda, Ebs: {VolumeType: gp3, VolumeSize: 30, Encrypted: true, DeleteOnTermination: true}}], TagSpecifications: [{ResourceType: instance, Tags: [{Key: Name, Value: kafka-2.example.internal}, {Key: kafka-cluster, Value: secured-kraft}, {Key: kafka-broker-id, Value: '2'}, {Key: kafka-volumes, Value: {'Fn::If': [MakesBroker2Volume, {Ref: Broker2Volume}, {Ref: Broker2VolumeId}]}}, {Key: kafka-stack, Value: {'Fn::Sub': '${AWS::StackName} Broker2Group'}}]}, {ResourceType: volume, Tags: [{Key: Name, Value: kafka-2.example.internal root}, {Key: kafka-cluster, Value: secured-kraft}]}], UserData: {'Fn::Join': ['', [H4sIAAAAAAACA+1ZWW/bSBJ+z69oIAvoYUWKpG4CAkJTdMyxJGpEyYl3ERBNsikz5rU8fEwm/32qm9QtS07i3ZcdG7DEZlV1dR1fVbXfO0FcuJwTR56/fPce3WPvHnPloh/5uYzsNL4nKZJQ7KGMOEVKXO4+xV5er4glnjzhMAkI70c5SSMc1FGAi8i5Q24Xt7DTEkDwFGc5QfkdQcs//AR5fkCQH8Eadvl3j6mfE4uuZfI7DiU4v5NRg+ROo9wiil3ScGMHFAFVwyTOCP8cBu8QAsVzEoGaf8IDAgXTB9+hUhD7oa/TOAhIulpByA/xksj0lRcUwOtHTsNJOLaT3OObvLAmpezYj0hqRTgseSpxa5L3aA5nYjJh9zyDI/oZesCpj204Yh4jHCESJvkzLMJ+dfR454Nprul2KCVfiZNn/NaOYYgjV0b/JtFDHXFFHV0rl9eKpQxvtNlcN7WhNdLNuTbRZma9tNH6JJWJGmkRfVlLBDl+GkchtdJ6EVVSJ8ZQs/ShjERBEKSD19OZoWqmac2MkWYePT5C6mgB6syYlOn40ewsmqMgX1w/RY+fH+zh1afHA7GqMZmDyBFw/b4wZouxdWOACLNUQ/xQOl08iCu5L/Tbdabqh5dib0PTrGiax2lOabWysDVRxvTgpZYHHGtHrCjkRuO47LVAU1MXM31+S007N1RjZI2V6ZrdNEcHrEPtUlmM5tZMm450VZnrxsS6VNS5MZNR84B6rE8sfWLeTtQVAyh36FjYyLrWbk2Qolnz26kGvrtWTfEM5cgoFdhOzgaAQgqB36BJyifnREwV0/xkzCBY/vENFq3d1e9HmeczCLFXaOBg/ut9dlSEOtK1ydxSFvMrGbLuP4UPOHZASV8bM/1f4Ch1BCox/8soTpc8TrBzR3i2IR+SHLs4xzwu8rs49f8gKW/mkLc4dZX10qEiiylIXpgsYhaAVbI6GTCJB6RXmjK1jOkcCLnP4VNblEL48ln+p/bk50ZkFLnhjUkYp89amsabrZI4zTNAjxoNQxaLtQ0UPMRBEW7AESEONegxGpvE5uiz3AD8agS+XdmXrh3w8A5Jc9/zHZyTbEuCfOgYOY03cPSUp9i6i7N8R48X05lSckvY4xE/r+lTkuU4BdQvIigZGZflcZJs+ZPVKT9/tuIkp8aIYi4ij1yS+g9QY5ZggjwtyJZlHJxYbhonQKyMRqv1svS9SeUoRa1fRyR/jNN78NQ3l3i4CEDNbzjwcUao916yxpfv338Q189i+p5i/9d4fjEzroFopqjXMiIF9whhxon2Ft17pAY+WDxDRUZQCSr8qbqgT8AQE2UElUHg2a8sgbatesm7tUxXDwHpSNXfEfqi2fZ2OWXe1g+Xq7UCAK2rPUwFYJY+n6hljG9l5h2nbGQeA2XDUmeaModSZUx11bS0iXIxAp6ah4OM1P6umX/XTEpKI7AMjaE11tQrZaKbY2Az1Zky5swrhWsfMTXgxERTqYFMiO7PEAP0SBZlrDU7Av2pnanPmShIrZBV6tW386V6JaqSMvyKHzC/qlzMSnwQL/2IL4ezwRHnfcU4Y68P6z/L/xIFanVUY0/s4RXtQAkWP9kJVEXzdBfwHo3KWYms5suUQKwgHxY3rQT/P+4a4NlaptghVkJSP4YprBOu3xaBH/rUtt+imE6qZXEThE36uSQhkZtZcQQO2Jziy1u3JRkkVYi5lCz9LE+fz/Yn+/SnO5U96uOnK512dsg01SttrEBGfQSsn91aV4Y5r/DhJded4GbpUkLahWEAuM0gBwEYbhg2AGJBnauiT9oraydEHZQ4JuqVvK8oCa9l/9E68Vq5ry8eZyT+dEXZl7vVydzlebLVA/WEnlina9nuYvuEtLKngPo9VyaqtuVFJucE48847/UeY7ufcdkb+elNnVPp9Hbq/JqgrR4EPvXVyWba7wt9pg1fF72sazzbDB6A1a+O4KLUZSEssrhmf2gppvHMgvo1pXi3tu4j+eki+1+fkl+6qWVoBSXh8H72YjEZjrRBrbF/z9zYuVpu2DF0hY2W0CY9z2lLvZbQ7LVdW7A9setIHduTRLdDbKFv90nfFYkk9ZoEC17fdkmvZzedrtTz3LJtqwbaQW1ni/JdNYrow0FNqlZWlWVQ264liOOqq9nqrvxocrHZkE/ARNRrJCtFwu5Tc1CDZvge6nOG7CJyA4KcAPshcv3sHoVxEeXwNSVODn0w0FQi0T15hgfqRvQAPYn3XNXnDEyfZY9x6rJRNOW24wRl/hJK6fo2HAGLcx8X1aEhpiEHFJjWSsUq6l2ioXajq9RTLnloZK5Xrt4Yo8VYsxYLajFXFFpEbElcr9Nqc02vK3COS9ocBocRwcVdx+6UbGNjMZlTWRDS5colwPWFVWoCKlSXIFk9inHuhwQ+PewHlb6fJtR9tN2SxXU3PlTmMOgBCNBM1jUQsneLhTZtbOUHDabIORAewlAVKcZ4apiadamzGD37/4ddLn2sfAS26g6+IuNsP5IfJL4l8M0P2R2W2h2ZNPsu7klCx3FaPadDJKffd0izK/abbUK8vtslntd1bZg9cL/f9NxmuwthbXfbHUkkK1dUoUv7H3DUzvGrnro6NYM1eG+tIocDAEkCGip+HHEepjGHmiU1gKRh6mCb20FtVYiXfn5X2DBnhI391hIHAaQvF0dkbYuxDp7uiI4gddvEbgmi6wlExAS7NhywJYq2LbVsEffaglcdZeVF2HNHJku5AtDhuaSjneOg9lLnWNJU4yjt5xSY+jSW+WfgptKd3rRc0gqxa00Wc6u7QPZ9H4Y3QbmJrHVoc5DCiU2QopkceJ9TL1TEsvVgMcQODpaojJIDncq7q0EtiIGKzjfotCF+U6jTtyNhZHzUqUaZk+JwhY2svK6H5UFtZ1YuiaYa9Goru4svXTW9eDn3y/hJ969uFE9owe4JT94QltLK66lBDQL+L9SGguT9HAAA, {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}, {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}]]}, SecurityGroupIds: [{'Fn::GetAtt': [Nodes, GroupId]}]}}}
+  Broker2Group: {Type: 'AWS::AutoScaling::AutoScalingGroup', DependsOn: [NodesPort29094, NodesPort9095, NodesPort8085, NodesPolicy], Properties: {AutoScalingGroupName: secured-kraft-broker-2, MinSize: '1', MaxSize: '1', DesiredCapacity: '1', VPCZoneIdentifier: [{Ref: SubnetEuWest1b}], AvailabilityZones: [eu-west-1b], LaunchTemplate: {LaunchTemplateId: {Ref: Broker2Template}, Version: {'Fn::GetAtt': [Broker2Template, LatestVersionNumber]}}, HealthCheckType: EC2, HealthCheckGracePeriod: 900, Tags: [{Key: kafka-cluster, Value: secured-kraft, PropagateAtLaunch: false}]}}
+  Broker3Volume: {Type: 'AWS::EC2::Volume', Condition: MakesBroker3Volume, DeletionPolicy: RetainExceptOnCreate, UpdateReplacePolicy: Retain, Properties: {AvailabilityZone: eu-west-1c, VolumeType: gp3, Size: 100, Encrypted: true, Tags: [{Key: Name, Value: kafka-3.example.internal}, {Key: kafka-cluster, Value: secured-kraft}, {Key: kafka-broker-id, Value: '3'}, {Key: kafka-requires, Value: 'release:8.3/metadata:kraft-isolated/security:on/quorum:1+2+3'}]}}
+  Broker3Template: {Type: 'AWS::EC2::LaunchTemplate', DependsOn: [Bundle1, Bundle2, Bundle3, Bundle4, Bundle5], Properties: {LaunchTemplateName: secured-kraft-broker-3, LaunchTemplateData: {ImageId: {'Fn::If': [HasImageId, {Ref: ImageId}, {Ref: Image}]}, InstanceType: m5.large, IamInstanceProfile: {Arn: {'Fn::GetAtt': [Broker3Profile, Arn]}}, MetadataOptions: {HttpEndpoint: enabled, HttpTokens: required, HttpPutResponseHopLimit: 1}, BlockDeviceMappings: [{DeviceName: /dev/xvda, Ebs: {VolumeType: gp3, VolumeSize: 30, Encrypted: true, DeleteOnTermination: true}}], TagSpecifications: [{ResourceType: instance, Tags: [{Key: Name, Value: kafka-3.example.internal}, {Key: kafka-cluster, Value: secured-kraft}, {Key: kafka-broker-id, Value: '3'}, {Key: kafka-volumes, Value: {'Fn::If': [MakesBroker3Volume, {Ref: Broker3Volume}, {Ref: Broker3VolumeId}]}}, {Key: kafka-stack, Value: {'Fn::Sub': '${AWS::StackName} Broker3Group'}}]}, {ResourceType: volume, Tags: [{Key: Name, Value: kafka-3.example.internal root}, {Key: kafka-cluster, Value: secured-kraft}]}], UserData: {'Fn::Join': ['', [H4sIEAAAAAACAyAA7Vlbb6NKEn6fX9HSrOSHNRjwJTaSpSGYnHBiGx9jz0x2NUINNA4TbttAMjmz89+3usH3xM5cdl/2JFJsmqrq6rp8VdV560Vp6QtemgTh6s1bdI+DeyxUi2ESFipyaXpPKGqjNEA58UpKfOGe4qBo1sRtkXzBcRYRMUwKQhMcNVGEy8S7Q34fd5RA7oHgGc4Lgoo7glZ/hhkKwoigMIE17ItvHmlYEIet5eobAWW4uFNRixReq9oiSX3S8lMPFAFV4yzNifgUR28QAsULkoCa/4YHBArSh9BjUhD/Ya9pGkWErlcQCmO8Iip7FUQl8IaJ1/Iyge+k9sW2KG1IGTsOE0KdBMcVTy1uQ/IWLeBMXCbsXuRwxDBHD5iG2IUjFinCCSJxVjzBIuzXRI93IZjmhm2HKPlMvCIXd3aMY5z4KvonSR6aSCib6Ea7utEcbfTemC9M2xg5Y9NeGFNjbjcrG21OUpuoRcvk00YiyAlpmsTMSptFVEudWiPDMUcqkiVJah+9ns0t3bBtZ26NDfvZ4yOkj5egzpxLmU0e7d6yPY6K5c2X5PHjgzu6/vB4JFa3pgsQOQauP5bWfDlx3lsgwq7UkN9VTpeP4kodSINuk9EoNY1ygqb97qX45DSntFpb2JlqE3bwSssjjo0j1hRqq/W87I1A29CXc3Nxy0y7sHRr7Ey02YbdtsdHrCPjSluOF87cmI1NXVuY1tS50vSFNVfRsccm5tQxp/btVF8zgHLKERls5NwYtzZIMZzF7cwA393otnyGcmxVCuwmZwtAgULgt1iSitk5ETPNtj9YcwiWv32FRWd/9duzzIs5hNgrNPCw+Pk+f1aEPjaN6cLRlotrFbLuX2UIOHZEyV5bc/Mf4Ch9DCpx/6sopSsRZ9i7IyLfUIxJgX1cYBGXxV1Kwz8JFe0C8hZTX9ssHSuynIHkpc0jZglYperTIZd4RHptaDPHmi2AUPgYf+nKSgxfPqp/N76EhZVYZWEFExKn9MmgNN1ulaW0yAE9GiwMeSw2tlDwkEZlvAVHhATUYsdobRNbYM9qC/CrFYVubV+2dsQjeoQWYRB6uCD5jgT12DEqTbdw9KWg2LlL82JPjxdTlVEKK9jjET9t6CnJC0wB9csESkYu5EWaZTv+5HUqLJ6cNCuYMZJUSMijkNHwAWrMCkxQ0JLsWMbDmePTNANibTxer1el75dUjkrU5nVCiseU3oOnvvokwGUEan7FUYhzwrz3kjU+ffv2nbh+FtMPFPu/xvPLuXUDRHNNv1ERKYVHCDNB9nbo3iI9CsHiOSpzgipQEU/VBXMKhphqY6gMksh/VQW07TQr3p1ltnoMSM9U/T2hL5rkYJdTput8d7naKADQut7D1gBm2fOJWsb51mbec8pW5nOgbDn63NAWUKqsmanbjjHVLsfA0whwlJPGXzXzr5rJSFkEVqExciaGfq1NTXsCbLY+1yaCfa0J3WdMDTgxNXRmIBui+yPEADuSwxgb7Z7Efhpn6nMuS0on5pV6/e18qV6LqqWMPuMHLK4rF7eSGKWrMBGr4Wz4jPM+Y5zz18f1n+d/hQKNJmrwJ/7winagAosf7ATqonm6C3iLxtWsRNbzJSUQKyiExW0rIf6PuwZ4dlYUe8TJCA1TmMJ68eZtGYVxyGz7NUnZpFoVN0napp9PMpL4uZMm4IDtKT796rYkh6SKsUDJKswL+nS2PzmkP92pHFA/f7rKaWeHTFu/NiYaZNRvgPXzW+fashc1PrzkuhPcPF0qSLu0LAC3OeQgAMN7jg2AWFDn6uhTDsraCVFHJY6LeiXvK0rCa9m/t068Vu7ri8cZiT9cUQ7l7nQyd0WR7fRAfakvN9lavr/YPSGt6imgfi+0qW7seJHLOcH4I857vcf47mdc9ov89EudU+v069T5OUE7PQh8muuTzY0/lubcGL0uennXeLYZPAKrnx3BZeWCh7DM45r/YaWYxTMP6teU4v3aeojkp4vsf31KfummlqMVlITj+9nL5XQ0NoaN1uE9c2vvarnlptAVtjpSl/QDr6v0O1K73/VdyQ3kC0/puYEi+z3iSgN3QAa+TBSl3yZYCgauT/p9t+1dKP3Ar9q2eqAdNva2qN7Vo4g5Gjba9cq6sgwbu7UECUJ9NVvflT+bXHw2FDMwEfMaySuRsPvMHjagGb6H+pwjt0z8iCAvwmGM/DC/R3FaJgV8pcQroA8GmlokuidP8MDciB6gJwme6vqcg+nz/DGlPh9FqbAbJygPV1BKN7fhCFi8+7SsDw0xDTmgwbRWKVZT7xONjPemzjzlk4dW7gfV6ntrvJwYznLJLCZ7XqfXA4N6/QEW+p12X3B7riz0e92LriL3u66nVGwTazldMFkQ0tXKFcD1pVNpAirUlyB5M0lxEcYEPgMcRrW+H6bMfazdUuVNNz7SFjDoAQiwTDYNEHJwi4W2bWztBwOmyAUQHsNQHSnWZGbZhnNl8hg9+/+HfS5zov0GbPUdfE0muGGiPihiRxLb7/I7rHR7KmkPfNxXpB7Yr+/1iOINBh5pX8iDdpeQYOBfkCC48F2YPfBg0A78dvcCwtq96PYUmaxdUYcu63/AUXvHr3vq+tQc1uC9s44cAQAki1iohGkiBJjFHKrDH0DSsk2wze2wsS7Eq7C4K12YM+LWYWuJowjSV0gTsrHFxARP92RPUi66xO1Ish9IRMYE+y4csCPLrqt0XBn3u1JQH2XtRdhzTyZPuRLQ4amiY53jsPFS51jR1OMo6+c0mPoMnvln4KbWnd20XLEKsW9NHnPru0D+/RCGt0G5jaxNaAuQwplLkGbYAnhf0C91xLP1aDHGHo5WqIqSI52qu6thI0qBis036LQhfteY03cjYWz9ZjKNco/ieI2NvLxuhuVhY29WrohmBvRqa7vLL101vXiB99P4yfavbxRPaMHvCU/eIlbSquspjvf/AaL+yw/9HAAA, {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}, {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}]]}, SecurityGroupIds: [{'Fn::GetAtt': [Nodes, GroupId]}]}}}
+  Broker3Group: {Type: 'AWS::AutoScaling::AutoScalingGroup', DependsOn: [NodesPort29094, NodesPort9095, NodesPort8085, NodesPolicy], Properties: {AutoScalingGroupName: secured-kraft-broker-3, MinSize: '1', MaxSize: '1', DesiredCapacity: '1', VPCZoneIdentifier: [{Ref: SubnetEuWest1c}], AvailabilityZones: [eu-west-1c], LaunchTemplate: {LaunchTemplateId: {Ref: Broker3Template}, Version: {'Fn::GetAtt': [Broker3Template, LatestVersionNumber]}}, HealthCheckType: EC2, HealthCheckGracePeriod: 900, Tags: [{Key: kafka-cluster, Value: secured-kraft, PropagateAtLaunch: false}]}}
+  AuthorityKey: {Type: 'AWS::KMS::Key', Condition: MakesAuthorityKey, DeletionPolicy: RetainExceptOnCreate, UpdateReplacePolicy: Retain, Properties: {Description: Authority of the Kafka cluster secured-kraft, EnableKeyRotation: true, PendingWindowInDays: 30, Tags: [{Key: kafka-cluster, Value: secured-kraft}], KeyPolicy: {Version: '2012-10-17', Statement: [{Sid: Administrators, Effect: Allow, Principal: {AWS: {'Fn::Sub': 'arn:${AWS::Partition}:iam::${AWS::AccountId}:root'}}, Action: 'kms:*', Resource: '*'}, {Sid: Nodes, Effect: Allow, Principal: {AWS: [{'Fn::GetAtt': [Broker1Role, Arn]}, {'Fn::GetAtt': [Broker2Role, Arn]}, {'Fn::GetAtt': [Broker3Role, Arn]}]}, Action: 'kms:Decrypt', Resource: '*', Condition: {StringLike: {'kms:EncryptionContext:PARAMETER_ARN': {'Fn::Sub': 'arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/kafka-cloud-init/secured-kraft'}}}}]}}}
+  AuthorityAlias: {Type: 'AWS::KMS::Alias', Properties: {AliasName: alias/kafka-secured-kraft, TargetKeyId: {'Fn::If': [MakesAuthorityKey, {Ref: AuthorityKey}, {Ref: AuthorityKeyId}]}}}
 Outputs:
-  BootstrapServers9094:
-    Description: Bootstrap servers for clients, listener CLIENT
-    Value: kafka-1.example.internal:9094,kafka-2.example.internal:9094,kafka-3.example.internal:9094
-  UiUrl:
-    Description: URL of the web UI, for administrators only; open it with cluster.sh ui
-    Value: https://kafka-1.example.internal:8080
-  NextCommand:
-    Description: Next command to run, in the directory where you ran render
-    Value: ./output/secured-kraft/cluster.sh connect
-  VolumeIds:
-    Description: Data volumes, in broker order
-    Value:
-      Fn::Join:
-      - ','
-      - - {'Fn::If': [MakesBroker1Volume, {Ref: Broker1Volume}, {Ref: Broker1VolumeId}]}
-        - {'Fn::If': [MakesBroker2Volume, {Ref: Broker2Volume}, {Ref: Broker2VolumeId}]}
-        - {'Fn::If': [MakesBroker3Volume, {Ref: Broker3Volume}, {Ref: Broker3VolumeId}]}
-  AutoScalingGroupNames:
-    Description: Auto Scaling groups of the brokers
-    Value:
-      Fn::Join:
-      - ','
-      - - {Ref: Broker1Group}
-        - {Ref: Broker2Group}
-        - {Ref: Broker3Group}
-  LaunchTemplateNames:
-    Description: Launch templates of the brokers
-    Value: secured-kraft-broker-1,secured-kraft-broker-2,secured-kraft-broker-3
-  ImageId:
-    Description: AMI of new instances
-    Value: {'Fn::If': [HasImageId, {Ref: ImageId}, {Ref: Image}]}
-  SecurityGroupId:
-    Description: Security group of the nodes
-    Value: {'Fn::GetAtt': [Nodes, GroupId]}
+  BootstrapServers9094: {Value: 'kafka-1.example.internal:9094,kafka-2.example.internal:9094,kafka-3.example.internal:9094'}
+  UiUrl: {Value: 'https://kafka-1.example.internal:8080'}
+  NextCommand: {Value: ./output/secured-kraft/cluster.sh connect}
+  VolumeIds: {Value: {'Fn::Join': [',', [{'Fn::If': [MakesBroker1Volume, {Ref: Broker1Volume}, {Ref: Broker1VolumeId}]}, {'Fn::If': [MakesBroker2Volume, {Ref: Broker2Volume}, {Ref: Broker2VolumeId}]}, {'Fn::If': [MakesBroker3Volume, {Ref: Broker3Volume}, {Ref: Broker3VolumeId}]}]]}}
+  AutoScalingGroupNames: {Value: {'Fn::Join': [',', [{Ref: Broker1Group}, {Ref: Broker2Group}, {Ref: Broker3Group}]]}}
+  LaunchTemplateNames: {Value: 'secured-kraft-broker-1,secured-kraft-broker-2,secured-kraft-broker-3'}
+  ImageId: {Value: {'Fn::If': [HasImageId, {Ref: ImageId}, {Ref: Image}]}}
+  SecurityGroupId: {Value: {'Fn::GetAtt': [Nodes, GroupId]}}

@@ -40,6 +40,7 @@ write_files:
     NAME='kafka-1.example.internal'
     HOST='kafka-1.example.internal'
     PEERS='kafka-2.example.internal:29092,kafka-3.example.internal:29092'
+    PEER_VOTERS='kafka-2.example.internal:9093,kafka-3.example.internal:9093'
 - path: /etc/kafka-node/broker-1.yml
   content: |
     services:
@@ -143,6 +144,7 @@ write_files:
     NAME='kafka-2.example.internal'
     HOST='kafka-2.example.internal'
     PEERS='kafka-1.example.internal:29092,kafka-3.example.internal:29092'
+    PEER_VOTERS='kafka-1.example.internal:9093,kafka-3.example.internal:9093'
 - path: /etc/kafka-node/broker-2.yml
   content: |
     services:
@@ -232,6 +234,7 @@ write_files:
     NAME='kafka-3.example.internal'
     HOST='kafka-3.example.internal'
     PEERS='kafka-1.example.internal:29092,kafka-2.example.internal:29092'
+    PEER_VOTERS='kafka-1.example.internal:9093,kafka-2.example.internal:9093'
 - path: /etc/kafka-node/broker-3.yml
   content: |
     services:
@@ -461,7 +464,7 @@ write_files:
         rm -rf $repo.new
         git init -q $repo.new
         cd $repo.new || exit
-        check_out_commit || fail "git fetch failed."
+        check_out_commit || back_off || fail "git fetch failed."
         sync
         mv $repo.new $repo
       fi
@@ -558,6 +561,7 @@ write_files:
     RUN=/run/kafka-node
     STATES=$RUN/steps
     boot_until_done() {
+      local delay=30
       sync
       systemctl --no-block start kafka-room
       exec 9> $RUN/runner.lock
@@ -568,11 +572,14 @@ write_files:
       fi
       trap 'exit 1' TERM
       until run_steps; do
-        sleep 30
-        if grep -qs ^optional $STATES/checkout; then
-          sleep 90
-        fi
+        rm $RUN/back-off 2> /dev/null || delay=30
+        sleep $delay
+        delay=$((delay < 480 ? delay * 2 : delay))
       done
+    }
+    back_off() {
+      touch $RUN/back-off
+      return 1
     }
     boot_once() {
       systemctl stop kafka-node-boot
@@ -639,6 +646,16 @@ write_files:
     has_word() {
       [[ " $1 " = *" $2 "* ]]
     }
+    retry() {
+      local deadline=$((SECONDS + $1))
+      until "${@:2}"; do
+        ((SECONDS < deadline)) || return
+        sleep 3
+      done
+    }
+    connect() {
+      "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
+    }
     is_installed() {
       type "$@" &> /dev/null
     }
@@ -680,10 +697,12 @@ write_files:
         "$0" room > /dev/null || true
       done
     }
+    ask_brokers() {
+      tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null
+    }
     list_brokers() {
       local ids
-      ids=$(tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-        sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
+      ids=$(echo "${1-$(ask_brokers)}" | sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
       echo "$ids"
       [[ " $ids " = *" ${BROKER_ID:-none} "* ]]
     }
@@ -693,9 +712,13 @@ write_files:
           all++
           replicas = split($5, ids, ",")
           in_sync = split(substr($6, 6), ids, ",")
-          if ($4 !~ /Leader: [0-9]/ || in_sync < replicas) lagging++
+          if ($4 !~ /Leader: [0-9]/) offline++
+          else if (in_sync < replicas) lagging++
         }
-        END { if (lagging) print lagging " of " all " partitions are under-replicated" }'
+        END {
+          if (offline) print offline " of " all " partitions have no leader"
+          if (lagging) print lagging " of " all " partitions are under-replicated"
+        }'
     }
     topics() {
       tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"
@@ -726,7 +749,7 @@ write_files:
       systemctl enable --now docker
       if ! docker compose version; then
         mkdir -p $plugins
-        name=$(timeout 5m docker create "$COMPOSE_IMAGE" none)
+        name=$(timeout 5m docker create "$COMPOSE_IMAGE" none) || back_off
         docker cp "$name:/docker-compose" $plugins
         docker rm "$name"
       fi
@@ -736,10 +759,13 @@ write_files:
       COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"
     }
     compose_up() {
-      timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@"
+      timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@" || back_off
     }
     pull_images() {
       compose_up --no-start --no-recreate "$@"
+    }
+    start_error() {
+      docker inspect -f '{{.State.Error}}' "$1" 2> /dev/null | grep .
     }
     is_running() {
       is_docker_active && [ "$(docker ps -q -f "name=^$1$")" ]
@@ -812,15 +838,15 @@ write_files:
     step_packages() {
       if is_installed apt-get; then
         dpkg --configure -a || true
-        if is_installed docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+        if is_installed chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
           return
         fi
         timeout 5m apt-get -qq update
-        apt-get -qyf install curl git nvme-cli xfsprogs || is_installed git mkfs.xfs nvme
+        apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || is_installed chattr git mkfs.xfs nvme
         is_installed dockerd || apt-get -qy install docker.io
         is_installed docker || apt-get -qy install docker-cli
-      elif ! is_installed cmp dockerd git mkfs.xfs nvme; then
-        yum_install diffutils docker git nvme-cli xfsprogs
+      elif ! is_installed chattr cmp dockerd git mkfs.xfs nvme; then
+        yum_install diffutils docker e2fsprogs git nvme-cli xfsprogs
       fi
     }
     yum_install() {
@@ -974,15 +1000,22 @@ write_files:
     has_data() {
       [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
     }
+    volume_id() {
+      volume_serial "$(findmnt -no SOURCE "$MOUNT")" || true
+    }
+    has_own_data() {
+      has_data && ! grep -qsv "$(volume_id)" "$MOUNT/.volume-id"
+    }
     lock_if_blank() {
-      if ! has_data; then
+      if ! has_own_data; then
         step_directories
+        rm -f "$MOUNT/kafka-data/.lock"
         chattr +i "$MOUNT/kafka-data"
       fi
     }
     wait_if_blank() {
       local name
-      if ! has_data; then
+      if ! has_own_data; then
         lock_if_blank
         pull_images broker
         docker stop broker
@@ -991,78 +1024,117 @@ write_files:
         done
         wait_for_cluster
       fi
+      volume_id > "$MOUNT/.volume-id"
+      sync "$MOUNT/.volume-id"
       chattr -i "$MOUNT/kafka-data"
     }
     wait_for_cluster() {
-      local deadline=$((SECONDS + 60))
-      until [ "$(ask_peers list_brokers)" ]; do
-        if is_new_cluster; then
-          return
+      local brokers='' partitions='' others=''
+      if ! retry 60 find_cluster && ! find_brokers; then
+        if ! has_data || is_peer_listening; then
+          fail_as_waiting
         fi
-        ((SECONDS < deadline)) || fail_as_blank "no other broker responds"
+      elif [ "$brokers" ]; then
+        retry 30 check_partitions || fail_as_blank
         sleep 3
-      done
-      check_partitions
-      sleep 3
-      check_partitions
+        check_partitions || fail_as_blank
+      fi
+    }
+    find_cluster() {
+      { is_peer_listening && find_brokers; } || is_new_cluster
+    }
+    is_peer_listening() {
+      [ "$(list_unreachable "${PEERS%% *}")" != "${PEERS%% *}" ]
+    }
+    find_brokers() {
+      brokers=$(ask_peers list_brokers) || [ "$brokers" ]
+    }
+    list_unreachable() {
+      local name
+      for name in ${1//,/ }; do
+        connect "$name" true || echo "$name"
+      done | paste -sd ,
     }
     ask_peers() {
-      BOOTSTRAP=$PEERS IN_CONTAINER='compose run --rm --no-deps -T broker' "$@"
-    }
-    list_partitions() {
-      ask_peers topics --describe || fail_as_blank "no other broker responds"
+      BOOTSTRAP=$PEERS IN_CONTAINER='compose run --rm --no-deps -T --entrypoint env broker' "$@"
     }
     NO_LEADER='Leader: (-1|none)'
     check_partitions() {
-      local partitions others has_this="[0-9,]*\b$BROKER_ID\b"
-      partitions=$(list_partitions)
-      others=$(sed -En "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" <<< "$partitions" | list_other_replicas "${LOST-}")
-      [ -z "$others" ] || has_data || fail_as_blank "would erase the replicas on broker $others"
+      local has_this="[0-9,]*\b$BROKER_ID\b"
+      partitions=$(ask_peers topics --describe) || return
+      others=$(list_other_replicas "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" "${LOST-}")
+      [ -z "$others" ] || has_own_data
     }
     list_other_replicas() {
-      local id
-      for id in $(grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
-        has_word "$BROKER_ID $1" "$id" || echo "$id"
+      local name
+      for name in $(sed -En "$1" <<< "$partitions" | grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
+        has_word "$BROKER_ID $2" "$name" || echo "$name"
       done | xargs
     }
+    list_awaited() {
+      list_other_replicas "/$NO_LEADER/p" "${LOST-} $brokers"
+    }
+    fail_as_waiting() {
+      local down
+      down=$(list_unreachable "${PEER_VOTERS-}")
+      fail "waiting for ${down:-${PEERS%% *}}. Check its instance, DNS record and port."
+    }
     fail_as_blank() {
-      fail "this broker has no data, and $1. Start the other brokers, or attach its old volume instead." \
-        "If it is lost, continue from the other replicas: sudo kafka-node elect-leaders"
+      local state='no data' advice='Start the other brokers.'
+      [ "$others" ] || fail_as_waiting
+      if has_data; then
+        state='a copy of its volume'
+      fi
+      if find_brokers && [[ ! -v LOST && $partitions =~ $NO_LEADER && -z $(list_awaited) ]]; then
+        advice='Attach its own volume instead. If it is lost: sudo kafka-node elect-leaders'
+      fi
+      fail "this broker has $state, and would erase the replicas on broker $others. $advice"
     }
     step_elect-leaders() {
       local LOST=$* brokers partitions down
-      brokers=$(ask_peers list_brokers) || true
-      if [ "$brokers" ]; then
-        partitions=$(list_partitions)
-        down=$(sed -En "/$NO_LEADER/p" <<< "$partitions" | list_other_replicas "$LOST $brokers")
+      if [[ $LOST = *[!0-9\ ]* ]] || has_word "$LOST" "$BROKER_ID"; then
+        fail "name only other brokers, by id."
+      fi
+      if find_brokers; then
+        partitions=$(ask_peers topics --describe)
+        down=$(list_awaited)
         [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
         ask_peers elect_unclean
       fi
       step_start
     }
     is_new_cluster() {
-      local found file=/var/lib/kafka/data/__cluster_metadata-0/00000000000000000000.log
-      found=$(IN_CONTAINER='docker exec controller' tool timeout 50 kafka-dump-log --cluster-metadata-decoder --files $file |
-        grep -oE 'FEATURE_|BROKER_|controllerId":[0-9]*' | sort -u) || return
-      [[ $found != *BROKER_* ]] && (($(wc -w <<< "$found ${LOST-}") > ${QUORUM-0}))
+      local found
+      found=$(list_metadata) || return
+      [[ $found != *TOPIC_* ]] && (($(wc -w <<< "$found ${LOST-}") > ${QUORUM-0}))
+    }
+    list_metadata() {
+      local IN_CONTAINER='docker exec controller' file=/var/lib/kafka/data/__cluster_metadata-0/00000000000000000000.log
+      docker exec controller test -s $file 2> /dev/null &&
+        tool timeout 50 kafka-dump-log --cluster-metadata-decoder --files $file |
+        grep -oE 'FEATURE_|TOPIC_|controllerId":[0-9]*' | sort -u
     }
     elect_unclean() {
       run_tool kafka-leader-election --election-type unclean --all-topic-partitions || true
     }
-    step_verify() {
-      until list_brokers; do
-        if ((SECONDS >= 90)); then
-          fail "this broker did not respond in time." ${PEERS+Check that a majority of the quorum is up.} "$(check_container broker)"
-        fi
-        sleep 5
-      done
+    check_elections() {
+      local name=unclean.leader.election.enable
+      if [[ $1 = *$name=true* && $(run_tool kafka-configs --entity-type brokers --entity-default --describe) = *" $name=true"* ]]; then
+        echo "$name is on. Delete it with kafka-configs"
+      fi
     }
-    create_topic() {
-      grep -Fx "$2" <<< "$1" || topics --create --topic "${@:2}"
+    step_verify() {
+      retry 90 is_broker_up || fail "this broker did not respond in time. $(check_container broker)"
+    }
+    is_broker_up() {
+      require_docker
+      connect "${BOOTSTRAP%% *}" true docker exec broker && list_brokers
     }
     step_schemas() {
-      create_topic "$(topics --list)" $SCHEMAS --partitions 1 --config cleanup.policy=compact ||
-        fail "could not create ${SCHEMAS%% *}. Start the other brokers."
+      retry 90 create_schemas &> /dev/null || create_schemas || fail "could not create ${SCHEMAS%% *}. Start the other brokers."
+    }
+    create_schemas() {
+      topics --create --topic $SCHEMAS --partitions 1 --config cleanup.policy=compact || topics --list | grep -xF "${SCHEMAS%% *}"
     }
     step_services() {
       local names name output problems=''
@@ -1092,13 +1164,14 @@ write_files:
       done
     }
     FULL_MARKER=$RUN/full
-    FULL_MESSAGE="$MOUNT is full. Enlarge the volume. Or stop the producers, delete $MOUNT/reserve, and shorten the retention."
+    FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
     step_room() {
       is_volume_mounted || return 0
       xfs_growfs "$MOUNT" || true
       has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
       if has_free_space; then
         restart_stopped
+        restart_failed
       elif (($(measure avail "$MOUNT") >= 8)); then
         stop_for_space TERM broker
       else
@@ -1140,10 +1213,24 @@ write_files:
       done
       rm -f $FULL_MARKER
     }
+    restart_failed() {
+      local name
+      if (($(measure avail /) < 64)); then
+        touch $RUN/root-full
+      elif [ -e $RUN/root-full ] && is_docker_active && systemctl -q is-active kafka-node; then
+        rm $RUN/root-full
+        for name in $(docker ps -a -q); do
+          if start_error "$name"; then
+            docker restart "$name" || true
+          fi
+        done
+      fi
+    }
     show_status() {
-      local brokers is_up=true problems text
-      brokers=$(list_brokers) || is_up=false
-      problems=$(find_problems $is_up 2>&1) || true
+      local replies brokers is_up=true problems text
+      replies=$(ask_brokers) || true
+      brokers=$(list_brokers "$replies") || is_up=false
+      problems=$(find_problems $is_up "$replies" 2>&1) || true
       text=$(print_status "$brokers" "$problems" 2>&1) || true
       if [ "$1" = --json ]; then
         print_json $is_up "$brokers" "$text"
@@ -1173,19 +1260,16 @@ write_files:
       journalctl -b -t kafka-node -n 20
     }
     find_problems() {
-      local name
+      local name partitions
       list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
-      if (($(measure pcent /) >= 90)); then
-        echo "/ is full. Enlarge the volume."
-      fi
+      check_usage /
       check_file_system
       if ! mountpoint -q "$MOUNT"; then
         echo "$MOUNT is not mounted yet."
         return
       fi
-      if (($(measure pcent "$MOUNT") >= 90)); then
-        echo "$FULL_MESSAGE"
-      fi
+      has_free_space || echo "$FULL_MESSAGE"
+      check_usage "$MOUNT"
       require_docker
       check_host_name
       sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do
@@ -1197,8 +1281,16 @@ write_files:
       fi
       {
         check_quorum
-        topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown"
+        echo "$2" | sed -En 's/.*\(id: ([0-9]*) .*-> ERROR.*/broker \1 is registered, but does not respond/p'
+        partitions=$(topics --describe 2> /dev/null) || echo "partitions are unknown"
+        echo "$partitions" | count_under_replicated
+        check_elections "$partitions"
       } | sed 's/$/. Do not restart or replace a running broker./'
+    }
+    check_usage() {
+      if (($(measure pcent "$1") >= 90)); then
+        echo "$1 is $(measure pcent "$1")% used. Enlarge the volume."
+      fi
     }
     check_host_name() {
       local address
@@ -1211,12 +1303,12 @@ write_files:
     }
     check_container() {
       local status
-      status=$(docker ps -a -f "name=^$1$" --format '{{.Status}}')
+      status=$(start_error "$1" || docker ps -a -f "name=^$1$" --format '{{.Status}}')
       if is_healthy "$1" "$status"; then
         return
       fi
       if [[ $status = 'Restarting (137)'* ]]; then
-        status+='. Probably out of memory: use a smaller heap or a larger instance.type.'
+        status+='. Probably out of memory.'
       fi
       echo "container $1 is not up: ${status:-missing}"
     }

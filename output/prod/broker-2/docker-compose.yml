@@ -64,22 +64,7 @@ services:
       KAFKA_REST_HOST_NAME: kafka-2.example.internal
       KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
       KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-      KAFKA_REST_ID: rest-proxy-2
       KAFKAREST_HEAP_OPTS: -Xmx256m -XX:+ExitOnOutOfMemoryError
       KAFKA_REST_PRODUCER_ACKS: all
     ports: ['8082:8082']
-    restart: unless-stopped
-  ksql-server:
-    image: confluentinc/cp-ksql-server:5.3.1
-    container_name: ksql-server
-    depends_on: [broker]
-    environment:
-      KSQL_LISTENERS: http://0.0.0.0:8088
-      KSQL_BOOTSTRAP_SERVERS: broker:29092
-      KSQL_KSQL_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-      KSQL_KSQL_INTERNAL_TOPIC_REPLICAS: 3
-      KSQL_KSQL_STREAMS_REPLICATION_FACTOR: 3
-      KSQL_HEAP_OPTS: -Xmx1024m -XX:+ExitOnOutOfMemoryError
-      KSQL_KSQL_STREAMS_ACKS: all
-    ports: ['8088:8088']
     restart: unless-stopped

@@ -56,19 +56,6 @@ services:
       SCHEMA_REGISTRY_HEAP_OPTS: -Xmx512m -XX:+ExitOnOutOfMemoryError
     ports: ['8081:8081']
     restart: unless-stopped
-  rest-proxy:
-    image: confluentinc/cp-kafka-rest:5.3.1
-    container_name: rest-proxy
-    depends_on: [broker]
-    environment:
-      KAFKA_REST_HOST_NAME: kafka-3.example.internal
-      KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
-      KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-      KAFKA_REST_ID: rest-proxy-3
-      KAFKAREST_HEAP_OPTS: -Xmx256m -XX:+ExitOnOutOfMemoryError
-      KAFKA_REST_PRODUCER_ACKS: all
-    ports: ['8082:8082']
-    restart: unless-stopped
   ksql-server:
     image: confluentinc/cp-ksql-server:5.3.1
     container_name: ksql-server

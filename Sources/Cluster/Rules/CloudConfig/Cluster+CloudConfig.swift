@@ -23,15 +23,15 @@ extension Cluster {
 
   /// The user's scripts and commands that cloud-init runs, in order.
   var bootCommands: [YAMLNode] {
-    ownFiles.filter { Self.isBootScript($0.path) }.map(\.content) + (cloudConfig["runcmd"]?.sequence ?? [])
+    ownFiles.filter { isBootScript($0.path) }.map(\.content) + (cloudConfig["runcmd"]?.sequence ?? [])
   }
 
-  static func isBootScript(_ path: String) -> Bool {
-    ["/var/lib/cloud/scripts/", "\(scriptDirectory)/"].contains(where: path.bytewise.hasPrefix)
+  func isBootScript(_ path: String) -> Bool {
+    path.bytewise.hasPrefix("/var/lib/cloud/scripts/") || isListedScript(path)
   }
 
-  package static let scriptDirectory: String = Profile.CloudConfig.scriptDirectory
-
-  /// Whether the profile lists `scripts`.
-  package var hasScripts: Bool { ownFiles.contains { $0.path.bytewise.hasPrefix("\(Self.scriptDirectory)/") } }
+  /// Whether a file in `write_files` comes from the profile's `scripts`.
+  package func isListedScript(_ path: String) -> Bool {
+    hasScripts && path.removingPrefix("\(Profile.CloudConfig.scriptDirectory)/")?.utf8.first?.isASCIIDigit == true
+  }
 }

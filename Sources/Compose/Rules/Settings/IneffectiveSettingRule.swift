@@ -35,6 +35,18 @@ struct IneffectiveSettingRule: Rule {
         help: help
       )
     }
+    // This closes an Amazon MSK cluster, which always has an authorizer.
+    if let value = context.property("allow.everyone.if.no.acl.found"), value.value == "false",
+      !context.cluster.isSecured,
+      context.property("authorizer.class.name") == nil
+    {
+      diagnostics.warning(
+        .ineffectiveSetting,
+        "`allow.everyone.if.no.acl.found` has no effect without an authorizer, so every client has full access",
+        at: value.location,
+        help: "to require logins and ACLs, add `security: {}`"
+      )
+    }
     for topic in context.cluster.topics {
       for setting in topic.config where !Self.neutralValues.contains(setting.value.value) {
         guard let (cause, help) = reason(forSetting: setting.name.value, of: topic, in: context) else { continue }

@@ -36,7 +36,7 @@ run_restore() {
   launch_instances "$BROKERS"
 
   log "Waiting for the brokers"
-  wait_healthy
+  is_restoring=yes wait_healthy
   unfinished=''
   if [ "$SECURED" ]; then reconcile_passwords; fi
   verify_restore
@@ -44,6 +44,12 @@ run_restore() {
   echo "Restored the cluster to $time (UTC). These volumes hold the previous data, and are billed until you delete them:"
   restore_volumes all "id!=$restored" | print_volumes
   if [[ $requires = during/* ]]; then log "The backup was taken during the stage ${requires#*/}. To complete the stage, run $self roll."; fi
+}
+
+# A node that starts later than the others can't tell that they were restored too.
+accept_copies() {
+  local instance
+  for instance in $(instances id state=running); do time_limit=$(at_most 30) call_node "$instance" accept_copy &> /dev/null || true; done
 }
 
 # Prints all instances, except those that an interrupted run has already given a restored volume and the rendered files.

@@ -32,6 +32,7 @@ is_healthy() {
   fi
   healthy_since=''
   if [ "$STAGE_REPAIR" ]; then $STAGE_REPAIR "$problems"; fi
+  if [ "${is_restoring-}" ]; then accept_copies; fi
   if [[ $blank_brokers = *' '* || $remaining_volumes ]]; then start_blank_brokers; fi
   if ((SECONDS >= next_report)); then report_boot_errors && next_report=$((SECONDS + 30)); fi
   unmet "$problems"

@@ -105,11 +105,11 @@ data_zone() { { volumes zone "broker=$1" && node "$1" zone; } | first; }
 
 # advise_on_disks BROKER REPORT: fails if no disk is full.
 advise_on_disks() {
-  local status=1 root_is_full='^/ (or .* )?is full'
+  local status=1 root_is_full='^/ (or .* )?is (full|[0-9]+% used)'
   if [[ $(first <<< "$2") =~ $DATA_IS_FULL ]]; then
     echo "The data volume is nearly full. Increase data.volume.size, render, and run $self launch"
     # Nodes from earlier versions of this program report "/ or /data is full" for either volume.
-    status=0 root_is_full='^/ is full'
+    status=0 root_is_full='^/ is (full|[0-9]+% used)'
   fi
   grep -qE "$root_is_full" <<< "$2" || return $status
   echo "The root volume is nearly full. To delete unused images, run $self shell $1 sudo docker image prune -af"

@@ -101,6 +101,9 @@ list_missing_markers() {
 # start_without LOST_BROKER...: starts this broker if the node holds it back because its volume is blank.
 start_without() { if grep -qs 'would erase' /run/kafka-node/steps/start; then kafka-node elect-leaders "$@"; fi; }
 
+# Lets this broker start with a copy of its volume, because all other brokers have one too.
+accept_copy() { if grep -qs 'has a copy' /run/kafka-node/steps/start; then rm -f "$MOUNT/.volume-id"; fi; }
+
 # Prints how far the boot is: the step that runs for the first time, or else the last message.
 describe_boot() {
   local step

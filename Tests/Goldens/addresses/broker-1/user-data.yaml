@@ -31,6 +31,7 @@ write_files:
     GROUP='addresses-broker-1'
     HOSTS='10.0.2.10 k2.example # kafka-node'
     PEERS='k2.example:29092'
+    PEER_VOTERS=''
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -72,6 +73,10 @@ write_files:
     TimeoutStopSec=10min
     Restart=always
     StandardOutput=journal+console
+- path: /etc/systemd/system/containerd.service.d/open-files.conf
+  content: |
+    [Service]
+    LimitNOFILE=1048576
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
@@ -80,5 +85,5 @@ write_files:
   (support.sh)
 runcmd:
 - systemctl enable kafka-node
-- systemctl try-restart docker
+- systemctl try-restart containerd docker
 - systemctl start kafka-node

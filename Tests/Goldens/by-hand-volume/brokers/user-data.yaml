@@ -37,6 +37,7 @@ write_files:
     SECRETS='KAFKA_UI_PASSWORD'
     NAME='kafka-11.example'
     PEERS='kafka-12.example:29092'
+    PEER_VOTERS=''
     CONTROLLER_LISTENERS='CONTROLLER://:9093'
 - path: /etc/kafka-node/broker-11.yml
   content: |
@@ -48,6 +49,7 @@ write_files:
     VOLUME_UUID='2d646b2e-d9bb-3170-89ae-2bb97b4e12ce'
     NAME='kafka-12.example'
     PEERS='kafka-11.example:29092'
+    PEER_VOTERS='kafka-11.example:9093'
 - path: /etc/kafka-node/broker-12.yml
   content: |
     (broker-12/docker-compose.yml)

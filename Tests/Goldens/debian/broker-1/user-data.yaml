@@ -72,6 +72,10 @@ write_files:
     TimeoutStopSec=10min
     Restart=always
     StandardOutput=journal+console
+- path: /etc/systemd/system/containerd.service.d/open-files.conf
+  content: |
+    [Service]
+    LimitNOFILE=1048576
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
@@ -80,5 +84,5 @@ write_files:
   (support.sh)
 runcmd:
 - systemctl enable kafka-node
-- systemctl try-restart docker
+- systemctl try-restart containerd docker
 - systemctl start kafka-node

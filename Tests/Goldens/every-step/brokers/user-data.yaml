@@ -45,6 +45,7 @@ write_files:
     NAME='kafka-1.example'
     HOST='kafka-1.example'
     PEERS='kafka-2.example:29092,kafka-3.example:29092'
+    PEER_VOTERS='kafka-2.example:2181,kafka-3.example:2181'
 - path: /etc/kafka-node/broker-1.yml
   content: |
     (broker-1/docker-compose.yml)
@@ -59,6 +60,7 @@ write_files:
     NAME='kafka-2.example'
     HOST='kafka-2.example'
     PEERS='kafka-1.example:29092,kafka-3.example:29092'
+    PEER_VOTERS='kafka-1.example:2181,kafka-3.example:2181'
 - path: /etc/kafka-node/broker-2.yml
   content: |
     (broker-2/docker-compose.yml)
@@ -72,6 +74,7 @@ write_files:
     NAME='kafka-3.example'
     HOST='kafka-3.example'
     PEERS='kafka-1.example:29092,kafka-2.example:29092'
+    PEER_VOTERS='kafka-1.example:2181,kafka-2.example:2181'
 - path: /etc/kafka-node/broker-3.yml
   content: |
     (broker-3/docker-compose.yml)
@@ -116,6 +119,10 @@ write_files:
     TimeoutStopSec=10min
     Restart=always
     StandardOutput=journal+console
+- path: /etc/systemd/system/containerd.service.d/open-files.conf
+  content: |
+    [Service]
+    LimitNOFILE=1048576
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
@@ -125,7 +132,7 @@ write_files:
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
 
-    # These commands stay plain text for as long as anything does.
+    # The steps `disk`, `mount`, `directories` and `checkout` run these commands after their checks.
     make_file_system() {
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
     }
@@ -215,7 +222,7 @@ write_files:
         rm -rf $repo.new
         git init -q $repo.new
         cd $repo.new || exit
-        check_out_commit || fail "git fetch failed."
+        check_out_commit || back_off || fail "git fetch failed."
         sync
         mv $repo.new $repo
       fi
@@ -241,7 +248,7 @@ write_files:
 - {path: /etc/motd, content: "a $b 'c'\n\té\n"}
 runcmd:
 - systemctl enable kafka-node
-- systemctl try-restart docker
+- systemctl try-restart containerd docker
 - systemctl start kafka-node
 - 'until kafka-node status --json | grep -q ''"up": true''; do sleep 10; done'
 - kafka-node extra-packages

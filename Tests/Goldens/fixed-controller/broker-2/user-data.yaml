@@ -31,6 +31,7 @@ write_files:
     NAME='kafka-2.example'
     GROUP='fixed-controller-broker-2'
     PEERS='kafka-1.example:29092,kafka-3.example:29092'
+    PEER_VOTERS='kafka-1.example:9093,kafka-3.example:9093'
     QUORUM='3'
 - path: /etc/systemd/system/kafka-node.service
   content: |

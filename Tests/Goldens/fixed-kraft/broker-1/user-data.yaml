@@ -32,6 +32,7 @@ write_files:
     NAME='kafka-1.example'
     GROUP='fixed-kraft-broker-1'
     PEERS='kafka-2.example:29092,kafka-3.example:29092'
+    PEER_VOTERS='kafka-2.example:9093,kafka-3.example:9093'
     QUORUM='3'
     CONTROLLER_LISTENERS='CONTROLLER://:9093'
 - path: /etc/systemd/system/kafka-node.service

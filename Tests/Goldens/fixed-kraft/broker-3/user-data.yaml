@@ -31,6 +31,7 @@ write_files:
     NAME='kafka-3.example'
     GROUP='fixed-kraft-broker-3'
     PEERS='kafka-1.example:29092,kafka-2.example:29092'
+    PEER_VOTERS='kafka-1.example:9093,kafka-2.example:9093'
     QUORUM='3'
     CONTROLLER_LISTENERS='CONTROLLER://:9093'
 - path: /etc/systemd/system/kafka-node.service

@@ -33,6 +33,7 @@ write_files:
     NAME='kafka-1.example'
     GROUP='fixed-zookeeper-broker-1'
     PEERS='kafka-2.example:29092,kafka-3.example:29092'
+    PEER_VOTERS='kafka-2.example:2181,kafka-3.example:2181'
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -74,6 +75,10 @@ write_files:
     TimeoutStopSec=10min
     Restart=always
     StandardOutput=journal+console
+- path: /etc/systemd/system/containerd.service.d/open-files.conf
+  content: |
+    [Service]
+    LimitNOFILE=1048576
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
@@ -82,5 +87,5 @@ write_files:
   (support.sh)
 runcmd:
 - systemctl enable kafka-node
-- systemctl try-restart docker
+- systemctl try-restart containerd docker
 - systemctl start kafka-node

@@ -32,6 +32,7 @@ write_files:
     NAME='kafka-3.example'
     GROUP='fixed-zookeeper-broker-3'
     PEERS='kafka-1.example:29092,kafka-2.example:29092'
+    PEER_VOTERS='kafka-1.example:2181,kafka-2.example:2181'
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -73,6 +74,10 @@ write_files:
     TimeoutStopSec=10min
     Restart=always
     StandardOutput=journal+console
+- path: /etc/systemd/system/containerd.service.d/open-files.conf
+  content: |
+    [Service]
+    LimitNOFILE=1048576
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
@@ -81,5 +86,5 @@ write_files:
   (support.sh)
 runcmd:
 - systemctl enable kafka-node
-- systemctl try-restart docker
+- systemctl try-restart containerd docker
 - systemctl start kafka-node

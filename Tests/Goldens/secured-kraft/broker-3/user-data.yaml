@@ -1,8 +1,5 @@
 #cloud-config
 # kafka-cloud-init: broker 3 of secured-kraft, kafka-3.example.internal, launch d8a42f16
-# Troubleshooting: sudo kafka-node status
-# Requires an existing data volume with the tags kafka-cluster=secured-kraft kafka-broker-id=3
-# Requires the IAM role of instance profile kafka-secured-kraft-broker-3.
 # Paste the gzip file instead.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
@@ -10,10 +7,11 @@ write_files:
     (broker-3/docker-compose.yml)
 - path: /etc/kafka-node/node.env
   content: |
+    BUNDLE='/kafka-cloud-init/secured-kraft/board/(its hash)'
     CLUSTER='secured-kraft'
     BROKER_ID='3'
     BOOTSTRAP='broker:29094 --command-config /etc/kafka/secrets/client.properties'
-    STEPS='packages claim disk mount directories secrets keys start verify schemas passwords user-certificates signal services checkout'
+    STEPS='packages bundle claim disk mount directories secrets keys start verify schemas passwords user-certificates signal services checkout'
     OPTIONAL_STEPS='signal checkout'
     DEVICE='/dev/sdf'
     VOLUME_UUID='1cc466ed-c89a-8438-b6b1-865752185bc2'
@@ -37,62 +35,9 @@ write_files:
     JAAS='broker'
     LOGINS='scram'
     CLIENT_MECHANISM='SCRAM-SHA-512'
-- path: /etc/kafka-node/acls
-  content: |
-    user client
-    --allow-principal User:CN=schema-registry --operation All --topic _schemas --group schema-registry
-    --allow-principal User:CN=kafka-ui --operation DescribeConfigs --operation Read --topic *
-    --allow-principal User:CN=kafka-ui --operation Describe --group *
-    --allow-principal User:CN=kafka-ui --operation Describe --operation DescribeConfigs --cluster
-    --allow-principal User:client --operation Create --operation DescribeConfigs --operation Read --operation Write --topic *
-    --allow-principal User:client --operation Read --group *
-    --allow-principal User:client --operation Write --transactional-id *
-    --deny-principal User:client --operation AlterConfigs --operation Delete --operation Write --topic _schemas
-    --deny-principal User:client --operation Read --group schema-registry
-- path: /etc/systemd/system/kafka-node.service
-  content: |
-    [Unit]
-    After=docker.service
-    Wants=kafka-node-boot.service
-    [Service]
-    RemainAfterExit=yes
-    ExecStop=-/usr/sbin/kafka-node stop_containers
-    TimeoutStopSec=10min
-    [Install]
-    WantedBy=multi-user.target
-- path: /etc/systemd/system/kafka-node-boot.service
-  content: |
-    [Unit]
-    After=kafka-node.service
-    PartOf=kafka-node.service
-    [Service]
-    ExecStart=/usr/sbin/kafka-node service
-    RemainAfterExit=yes
-    Restart=on-failure
-    IgnoreSIGPIPE=no
-    StandardOutput=journal+console
-- path: /etc/systemd/system/docker.service.d/kafka-node.conf
-  content: |
-    [Unit]
-    RequiresMountsFor=/data
-    [Service]
-    ExecStartPre=/usr/sbin/kafka-node check_volume
-    ExecStartPre=-/usr/sbin/kafka-node guard
-- path: /etc/docker/daemon.json
-  content: |
-    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
-- path: /etc/systemd/system/kafka-node-renewal.service
-  content: |
-    [Service]
-    Type=oneshot
-    ExecStart=/usr/sbin/kafka-node renewal
-- path: /etc/systemd/system/kafka-node-renewal.timer
-  content: |
-    [Timer]
-    OnCalendar=daily
-    RandomizedDelaySec=12h
-    [Install]
-    WantedBy=timers.target
+    PEERS='kafka-1.example.internal:29094,kafka-2.example.internal:29094 --command-config /etc/kafka/secrets/client.properties'
+    PEER_VOTERS='kafka-1.example.internal:9095,kafka-2.example.internal:9095'
+    QUORUM='3'
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
@@ -100,7 +45,4 @@ write_files:
 - path: /etc/kafka-node/support.sh
   (support.sh)
 runcmd:
-- systemctl enable kafka-node
-- systemctl try-restart docker
-- systemctl start kafka-node
-- systemctl enable --now kafka-node-renewal.timer
+- kafka-node units

@@ -1,7 +1,5 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of secured-zookeeper, kafka.example.com, launch 492c172c
-# Troubleshooting: sudo kafka-node status
-# An Auto Scaling replacement starts empty without data.claim and route53.
 # Paste the gzip file instead.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml

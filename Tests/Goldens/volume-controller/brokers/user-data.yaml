@@ -38,6 +38,7 @@ write_files:
     SECRETS='KAFKA_UI_PASSWORD'
     NAME='kafka-1.example'
     PEERS='kafka-2.example:29092,kafka-3.example:29092'
+    PEER_VOTERS='kafka-2.example:9093,kafka-3.example:9093'
 - path: /etc/kafka-node/broker-1.yml
   content: |
     (broker-1/docker-compose.yml)
@@ -48,6 +49,7 @@ write_files:
     VOLUME_UUID='490ec3d4-ab2d-806a-8c18-ec1562ce4794'
     NAME='kafka-2.example'
     PEERS='kafka-1.example:29092,kafka-3.example:29092'
+    PEER_VOTERS='kafka-1.example:9093,kafka-3.example:9093'
 - path: /etc/kafka-node/broker-2.yml
   content: |
     (broker-2/docker-compose.yml)
@@ -58,6 +60,7 @@ write_files:
     VOLUME_UUID='3e073b24-8b3d-f9d3-de6d-c6cfc6446ef7'
     NAME='kafka-3.example'
     PEERS='kafka-1.example:29092,kafka-2.example:29092'
+    PEER_VOTERS='kafka-1.example:9093,kafka-2.example:9093'
 - path: /etc/kafka-node/broker-3.yml
   content: |
     (broker-3/docker-compose.yml)

@@ -39,6 +39,7 @@ write_files:
     SECRETS='KAFKA_UI_PASSWORD'
     NAME='kafka-1.example'
     PEERS='kafka-2.example:29092,kafka-3.example:29092'
+    PEER_VOTERS='kafka-2.example:9093,kafka-3.example:9093'
 - path: /etc/kafka-node/broker-1.yml
   content: |
     (broker-1/docker-compose.yml)
@@ -49,6 +50,7 @@ write_files:
     VOLUME_UUID='96108b45-7eca-852b-e1a3-f402b367684e'
     NAME='kafka-2.example'
     PEERS='kafka-1.example:29092,kafka-3.example:29092'
+    PEER_VOTERS='kafka-1.example:9093,kafka-3.example:9093'
 - path: /etc/kafka-node/broker-2.yml
   content: |
     (broker-2/docker-compose.yml)
@@ -59,6 +61,7 @@ write_files:
     VOLUME_UUID='24ac9597-07b7-be82-354e-6c04e042bb40'
     NAME='kafka-3.example'
     PEERS='kafka-1.example:29092,kafka-2.example:29092'
+    PEER_VOTERS='kafka-1.example:9093,kafka-2.example:9093'
 - path: /etc/kafka-node/broker-3.yml
   content: |
     (broker-3/docker-compose.yml)

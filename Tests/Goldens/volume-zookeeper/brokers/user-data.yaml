@@ -38,6 +38,7 @@ write_files:
     SECRETS='APPLICATION_SECRET KAFKA_MANAGER_PASSWORD'
     NAME='kafka-1.example'
     PEERS='kafka-2.example:29092,kafka-3.example:29092'
+    PEER_VOTERS='kafka-2.example:2181,kafka-3.example:2181'
 - path: /etc/kafka-node/broker-1.yml
   content: |
     (broker-1/docker-compose.yml)
@@ -48,6 +49,7 @@ write_files:
     VOLUME_UUID='0563720f-0a32-29d3-1e51-b84d82cec7ea'
     NAME='kafka-2.example'
     PEERS='kafka-1.example:29092,kafka-3.example:29092'
+    PEER_VOTERS='kafka-1.example:2181,kafka-3.example:2181'
 - path: /etc/kafka-node/broker-2.yml
   content: |
     (broker-2/docker-compose.yml)
@@ -58,6 +60,7 @@ write_files:
     VOLUME_UUID='0294db67-657a-dbd3-169d-1e52089820f2'
     NAME='kafka-3.example'
     PEERS='kafka-1.example:29092,kafka-2.example:29092'
+    PEER_VOTERS='kafka-1.example:2181,kafka-2.example:2181'
 - path: /etc/kafka-node/broker-3.yml
   content: |
     (broker-3/docker-compose.yml)
@@ -102,6 +105,10 @@ write_files:
     TimeoutStopSec=10min
     Restart=always
     StandardOutput=journal+console
+- path: /etc/systemd/system/containerd.service.d/open-files.conf
+  content: |
+    [Service]
+    LimitNOFILE=1048576
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
@@ -110,5 +117,5 @@ write_files:
   (support.sh)
 runcmd:
 - systemctl enable kafka-node
-- systemctl try-restart docker
+- systemctl try-restart containerd docker
 - systemctl start kafka-node

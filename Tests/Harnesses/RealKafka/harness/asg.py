@@ -7,7 +7,7 @@ import threading
 from . import checks, local_api
 from .clusters import check_cluster, check_return, write_more
 from .machine import Failed
-from .network import REGION
+from .network import REGION, SLOTS
 from .places import sh
 from .profile import replaced
 from .runner import Skipped, scenario
@@ -56,6 +56,17 @@ class Account:
         machine.power_on()
         return machine
 
+    def replace(self, old):
+        """Terminates an instance, and starts the group's next one, which has another address."""
+        slot = min(set(range(SLOTS)) - {machine.slot for machine in self.lab.machines})
+        old.kill()
+        self.lab.machines.remove(old)
+        self.shell(f"aws autoscaling terminate-instance-in-auto-scaling-group --instance-id {old.instance_id} --no-should-decrement-desired-capacity")
+        machine = self.start(old.node, slot)
+        if machine.instance_id == old.instance_id:
+            raise Failed("the group launched no new instance")
+        return machine
+
     @contextlib.contextmanager
     def followed(self):
         """Applies what the nodes change in the account to the lab."""
@@ -100,13 +111,11 @@ def asg(lab):
 
 @scenario("asg-replaced", "the group's next instance has another address, and takes over volume, id, host name and records", after="asg", fast=True)
 def asg_replaced(lab, state):
-    account, (first, old, _) = state
+    account, machines = state
+    first, old, _ = machines
     before = checks.facts(old)
     old.shut_down()
     values = write_more(lab, first)
-    account.shell(f"aws autoscaling terminate-instance-in-auto-scaling-group --instance-id {old.instance_id} --no-should-decrement-desired-capacity")
     with account.followed():
-        machine = account.start(old.node, slot=3)
-        if machine.instance_id == old.instance_id:
-            raise Failed("the group launched no new instance")
-        check_return(lab, machine, before, values)
+        machines[1] = account.replace(old)
+        check_return(lab, machines[1], before, values)

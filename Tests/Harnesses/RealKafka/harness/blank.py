@@ -66,12 +66,12 @@ def lose_volume(lab: Lab, machines: list[Machine], is_crash: bool, is_first: boo
         machine.wait_for_boot()
     if not is_first:
         blank.power_on()
-    blank.wait_for_console(f"{HELD}|{HAS_STARTED}")
+    blank.wait_for_console(f"{HELD}.*elect-leaders|{HAS_STARTED}")
     if HAS_STARTED in blank.console():
         lab.note("the other brokers led all partitions, so the blank broker started without a further step")
     else:
         status = blank.out("kafka-node status")
-        expect_match(status, f"^{HELD}.*attach its old volume", "the status")
+        expect_match(status, f"^{HELD}.*Attach its own volume", "the status")
         expect(blank.out("docker ps -qf name=^broker$"), "", "the blank broker's container")
         command = re.search(r"sudo (kafka-node [\w-]+)$", status, re.M)[1]
         code, said = blank.run(command)

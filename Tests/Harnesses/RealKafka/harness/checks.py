@@ -42,6 +42,19 @@ def status_when_up(machine: Machine) -> dict:
     return status
 
 
+def problems(machine: Machine) -> str:
+    """The start of the node's status, which has its problems or `healthy`."""
+    return machine.out("kafka-node status | sed '1d; /^Filesystem/,$d'")
+
+
+def wait_for_status(machine: Machine, pattern: str, timeout: int = PATIENCE) -> None:
+    wait_until(lambda: re.search(pattern, problems(machine), re.M), timeout, lambda: f"a status with {pattern!r}, got {problems(machine)!r}")
+
+
+def signal(machine: Machine, name: str, containers: str = "zookeeper|controller") -> None:
+    machine.out(f"kill -{name} $(docker inspect -f '{{{{.State.Pid}}}}' $(docker ps -qf 'name={containers}'))")
+
+
 def is_up(lab, machine, broker_ids=None):
     """Checks the node against its profile: volume, fstab, ownership, compose file, containers, broker and checkout."""
     node, ids = machine.node, broker_ids or [machine.node.id]

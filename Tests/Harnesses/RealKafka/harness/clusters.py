@@ -5,21 +5,26 @@ import threading
 import time
 
 from . import checks
-from .checks import expect, expect_match
+from .checks import expect, expect_match, signal, wait_for_status
 from .kafka import Client
 from .machine import Failed
 from .profile import settings
 from .runner import scenario
 
 
-def start_nodes(lab):
-    """Starts a machine with a blank volume for each node, in reverse order."""
+def start_nodes(lab, count=None):
+    """Creates a machine with a blank volume for each node, and starts all or the first `count`, in reverse order."""
     checks.need_client()
     machines = [lab.machine(node, slot=slot, cpus=1, data_first=slot == 1) for slot, node in enumerate(lab.profile.nodes)]
-    for machine in reversed(machines):
+    for machine in machines:
         machine.attach(lab.volume())
+    for machine in reversed(machines[:count]):
         machine.power_on()
     return machines
+
+
+def check_no_failure(machines):
+    expect([line for machine in machines for line in re.findall("kafka-node.*(?:failed|ERROR).*", machine.console())], [], "the logged failures")
 
 
 def check_cluster(lab, machines):
@@ -46,7 +51,7 @@ def check_return(lab, machine, facts, values):
 
 def write_more(lab, machine):
     """Writes to the existing topic; returns the values of all its records."""
-    return machine.records + Client(lab.profile.release, machine.node.bootstrap).write("orders", 300, prefix=10)
+    return machine.records + Client(lab.profile.release, machine.node.bootstrap).write("orders", 300, prefix=len(machine.records))
 
 
 @scenario("prod", "the three committed files form a quorum; an external client writes 10,000 records with acks=all and reads them back", profile="prod",
@@ -92,11 +97,6 @@ def one_of_three_replaced(lab, machines):
 
 
 def hang_voters(lab, machines):
-    def signal(machine, name):
-        machine.out(f"kill -{name} $(docker inspect -f '{{{{.State.Pid}}}}' $(docker ps -qf name=zookeeper -f name=controller))")
-
-    def wait_for_status(machine, pattern):
-        machine.wait_until(lambda: re.search(pattern, machine.out("kafka-node status | sed /^Filesystem/Q"), re.M), f"a status with {pattern!r}")
     signal(machines[2], "STOP")
     wait_for_status(machines[2], "is not in a quorum")
     signal(machines[1], "STOP")

@@ -67,6 +67,7 @@ class ContainerMachine(Machine):
         device = sh("losetup", "--find", "--show", volume.path).strip()
         self.devices[volume] = open(device, "rb")
         sh("losetup", "--detach", device)
+        (self.root / "volumes" / f".{volume.xen_name}").write_text(f"{volume.serial}\n")
         (self.root / "volumes" / volume.xen_name).write_text(os.path.basename(device))
 
     def close_device(self, volume):

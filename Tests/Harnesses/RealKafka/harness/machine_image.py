@@ -24,6 +24,7 @@ KINDS = {"": [*NODE_PACKAGES, "awscli"], "bare": [], "yum": [*NODE_PACKAGES, "ga
 WITHHELD = {
     "diffutils": ["usr/bin/cmp"],
     "docker": ["usr/bin/docker", "usr/sbin/dockerd", "usr/lib/systemd/system/docker.service", "usr/lib/systemd/system/docker.socket"],
+    "e2fsprogs": ["usr/bin/chattr"],
     "git": ["usr/bin/git"],
     "nvme-cli": ["usr/sbin/nvme", "usr/local/sbin/nvme"],
     "xfsprogs": ["usr/sbin/mkfs.xfs"],

@@ -44,6 +44,7 @@ class Node:
         self.id = int(folder.name.rpartition("-")[2])
         launch = folder if (folder / "user-data.yaml").exists() else folder.parent / "brokers"
         self.document = (launch / "user-data.yaml").read_bytes()
+        self.files = written_files(self.document)
         encoded = launch / "user-data.gz.base64"
         self.pasted = base64.b64decode(encoded.read_bytes()) if encoded.exists() else self.document
         self.compose = (folder / "docker-compose.yml").read_text()
@@ -84,12 +85,11 @@ class Node:
 
     def file(self, path):
         """The text of a file that the user-data writes."""
-        file = next(file for file in yaml.load(self.document, yaml.CSafeLoader)["write_files"] if file["path"] == path)
-        return gzip.decompress(base64.b64decode(file["content"])).decode() if file.get("encoding") == "gz+b64" else file["content"]
+        return self.files[path]
 
     def files_below(self, folder):
         """The paths of the files that the user-data writes under a directory."""
-        return [file["path"] for file in yaml.safe_load(self.document)["write_files"] if file["path"].startswith(f"{folder}/")]
+        return [path for path in self.files if path.startswith(f"{folder}/")]
 
     def __getattr__(self, name):
         """Exposes the variables in node.env as attributes."""
@@ -97,6 +97,13 @@ class Node:
             return self.environment[name]
         except KeyError:
             raise AttributeError(name) from None
+
+
+def written_files(document):
+    """The text of each file that cloud-init or support.sh writes, by path."""
+    files = {file["path"]: gzip.decompress(base64.b64decode(file["content"])).decode() if file.get("encoding") == "gz+b64" else file["content"]
+             for file in yaml.load(document, yaml.CSafeLoader)["write_files"]}
+    return dict(re.findall(r"/dev/stdin (\S+) << 'EOF'\n(.*?)EOF\n", files["/etc/kafka-node/support.sh"], re.S)) | files
 
 
 def replaced(user_data, pattern, replacement):

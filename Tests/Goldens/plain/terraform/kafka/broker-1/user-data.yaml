@@ -28,11 +28,11 @@ write_files:
     DIRECTORY='cp-all-in-one-community'
     NAME='kafka.example.com'
     GROUP='plain-broker-1'
+- path: /etc/kafka-node/support.sh
+  (support.sh)
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
     (the script)
-- path: /etc/kafka-node/support.sh
-  (support.sh)
 runcmd:
 - kafka-node units

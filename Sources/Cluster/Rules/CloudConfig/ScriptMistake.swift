@@ -1,0 +1,250 @@
+import Diagnostics
+import Services
+import Text
+
+extension Diagnostic.ID {
+  static let metadataWithoutToken: Self = .init("metadata-without-token")
+  static let scriptIsTemplate: Self = .init("script-is-template")
+  static let scriptNeedsBroker: Self = .init("script-needs-broker")
+  static let scriptReboots: Self = .init("script-reboots")
+  static let scriptUsesDataVolume: Self = .init("script-uses-data-volume")
+}
+
+/// A common mistake in the user's scripts, commands and files, with the expressions of `Pattern` that find it.
+///
+/// Nothing interprets the shell code. A false warning is worse than a missing one, so keep each pattern narrow.
+struct ScriptMistake {
+  let id: Diagnostic.ID
+  let effect: String
+  let help: String
+  var kinds: [UserText.Kind] = [.early, .late]
+  /// The line must match one of these.
+  let patterns: [String]
+  /// The line must not match this.
+  var except: String?
+  /// No line of the same text may match this.
+  var unless: String?
+  /// A line of the same text, or its path, must match this.
+  var requires: String?
+
+  /// Any text outside of quotes and comments.
+  private static let unquoted: String = #"([^"'#]|"[^"]*"|'[^']*')*"#
+  /// All that precedes a command's name.
+  private static let run: String =
+    "^(\(unquoted)[;&|({`])? *((if|then|else|do|while|until|!|sudo|nohup|exec|(ba)?sh|-[a-z]+) +)*(/[a-z/]*/)?"
+  /// All that lies between a command's name and one of its arguments.
+  private static let then: String = #" ([^;&|#]*[ =])?["']?"#
+  private static let end: String = #"["']?($|[ ;&|)])"#
+  private static let everywhere: [UserText.Kind] = [.early, .late, .data]
+
+  static func all(in cluster: Cluster) -> [ScriptMistake] { disks(of: cluster) + network(of: cluster) + others }
+
+  static var secret: ScriptMistake {
+    let name: String = "(password|passwd|_pass|secret|token|api[_-]?key|(access|license|secret)[_-]key)"
+    let value: String = #"["']?[a-z0-9][^ "'$]{5}"#
+    return ScriptMistake(
+      id: .secretsInUserData,
+      effect: "puts a secret into the user-data, where anyone who can describe the instance can read it",
+      help: "make the script download the secret, with a permission from `instance.policies`",
+      kinds: everywhere,
+      patterns: [
+        "\(name) ?= ?\(value)", #"\#(name)"?: ?["']?[a-z0-9][^ "'$]{3,}[0-9]"#,
+        "(--[a-z-]*|configure set [a-z_.]*)\(name) \(value)",
+        ": bearer \(value)", "://[^ /:$]+:[^ /@$]+@", "(docker login|sshpass)\(then)-p ?\(value)",
+        "curl\(then)(-u|--user) ?[^ :]+:\(value)",
+        #"echo (-n )?\#(value)[^|$]*\|.*(chpasswd|--password-stdin|passwd --stdin)"#,
+      ],
+      except: #"--(disabled|no|ask|with)-\#(name)|\#(name)[ =:"']+(arn:|(dis|en)abled|required)|chpasswd -e"#
+    )
+  }
+
+  private static func disks(of cluster: Cluster) -> [ScriptMistake] {
+    let mount: String = Pattern.escaping(cluster.data.mount.value)
+    let name: String = Pattern.escaping(cluster.data.device).bytewise.replacing("/sd", with: "/(sd|xvd)")
+    let device: String = "(\(name)|/dev/nvme[^ ]*)"
+    let formats: String = "\(run)(mkfs[.a-z0-9]*|mke2fs|wipefs|pvcreate|parted|s[fg]disk|cryptsetup|blkdiscard)"
+    let variable: String = #"(/dev/[a-z]*)?\$"#
+    func mistake(_ patterns: [String], except: String? = nil, unless: String? = nil, requires: String? = nil)
+      -> ScriptMistake
+    {
+      ScriptMistake(
+        id: .scriptUsesDataVolume,
+        effect: "formats or mounts what may be the data volume, \(cluster.data.device) at \(cluster.data.mount.value). "
+          + "It runs again on every new instance, where it can erase the broker's records",
+        help: "remove it: the node formats and mounts the data volume itself. NVMe device names change between boots",
+        patterns: patterns,
+        except: except,
+        unless: unless,
+        requires: requires
+      )
+    }
+    func writes(_ path: String) -> [String] {
+      [
+        #"^\#(unquoted)> *["']?\#(path)"#, "\(run)(mkdir|touch|tee)\(then)\(path)",
+        "\(run)(cp|mv|install)\(then)\(path)[^ ]*$", "\(run)(curl|wget|tar|unzip)\(then)-[a-z]*[ocd] \(path)",
+      ]
+    }
+    let lists: String = " (print|--list)"
+    return [
+      mistake(
+        [
+          "(\(formats)|\(run)(u?mount|mkswap|shred))\(then)(\(device)|\(mount)/?)\(end)",
+          "\(run)dd\(then)of=\(device)\(end)",
+          "(\(device)| \(mount)) .*/etc/fstab",
+        ],
+        except: "\(lists)|^grep [^|]*$"
+      ),
+      mistake(
+        [#"^(export )?[a-z0-9_]+=["']?\#(device)\#(end)"#],
+        requires: "(\(formats)|\(run)(mount|mkswap|dd))\(then)\(variable)"
+      ),
+      mistake(
+        [formats + then + variable],
+        except: "\(lists)| /dev/(sd|xvd)[a-z]",
+        unless: #"losetup|[.]img|=["']?/dev/(sd|xvd)[a-z]"#
+      ),
+      mistake(
+        ["\(run)mkswap\(then)\(variable)"],
+        unless: "fallocate|truncate|dd if=",
+        requires: "lsblk|nvme|/dev/disk"
+      ),
+      ScriptMistake(
+        id: .brokerCutOff,
+        effect:
+          "writes below \(cluster.data.mount.value) before the data volume is mounted there, which keeps the broker from starting",
+        help: "use another directory, or move the line to `cloud_config.runcmd`, which runs later",
+        kinds: [.early],
+        patterns: writes("\(mount)/[^ ]")
+      ),
+      ScriptMistake(
+        id: .dockerSettings,
+        effect: "writes /etc/docker/daemon.json, which the node writes too",
+        help: "put that file under `cloud_config.write_files`, and `check` reports what it lacks",
+        patterns: writes("/etc/docker/daemon[.]json"),
+        except: "daemon[.]json[.~-]"
+      ),
+    ]
+  }
+
+  /// Docker forwards a published port to its container with its own firewall rules (Docker manual, "Packet filtering and firewalls").
+  private static func network(of cluster: Cluster) -> [ScriptMistake] {
+    let forwarding: String = "net.ipv4.(ip_forward|conf.(all|default).forwarding)"
+    let range: String = cluster.network.containers.range
+    return [
+      ScriptMistake(
+        id: .brokerCutOff,
+        effect: "turns IP forwarding off, so nothing can reach the broker's container",
+        help: "remove the setting, or set it to 1",
+        kinds: everywhere,
+        patterns: ["^[^#]*\(forwarding) *= *0", "echo .?0[^;&]*\(forwarding)"],
+        except: "\(run)(sed|grep) |^echo [^>|]*$"
+      ),
+      ScriptMistake(
+        id: .brokerCutOff,
+        effect: "deletes the firewall rules with which Docker publishes the broker's ports",
+        help: "flush only your own chains or tables, or do it in `scripts`, which run before Docker starts",
+        kinds: [.late],
+        patterns: ["\(run)(iptables( -w| -t nat| -t filter)* (-F|--flush)( -t nat)? *($|[;&|])|nft flush ruleset)"]
+      ),
+      ScriptMistake(
+        id: .brokerCutOff,
+        effect: "deletes Docker's firewall rules whenever nftables is reloaded",
+        help: "flush only your own tables",
+        kinds: [.data],
+        patterns: ["^flush ruleset"],
+        requires: "^/.*nft"
+      ),
+      ScriptMistake(
+        id: .brokerCutOff,
+        effect: "denies incoming traffic by default, but containers reach the node's own ports through the host",
+        help: "also admit the containers' range \(range); see docs/cloud-config.md",
+        kinds: everywhere,
+        patterns: [
+          "\(run)(iptables\(then)(-P|--policy) INPUT DROP|ufw (--force )?enable)", "^:INPUT DROP",
+          "hook input.*policy drop",
+        ],
+        unless: "\(Pattern.escaping(range))|br-[+*]|ufw default allow incoming"
+      ),
+      ScriptMistake(
+        id: .metadataWithoutToken,
+        effect: "reads instance metadata without a token, but the launch template requires IMDSv2",
+        help: "send the header X-aws-ec2-metadata-token, or use `cloud-init query`",
+        kinds: everywhere,
+        patterns: ["^[^#]*(curl|wget) [^;|]*169.254.169.254/[^ /]+/(meta-data|dynamic|user-data)"],
+        unless: "metadata-token"
+      ),
+    ]
+  }
+
+  private static var others: [ScriptMistake] {
+    let (template, fill): (String, String) = (
+      "has a Terraform placeholder, which nothing fills in", "write the value itself"
+    )
+    return [
+      ScriptMistake(
+        id: .brokerCutOff,
+        effect: "disables a kernel module that Docker or the data volume needs",
+        help: "leave that module enabled",
+        kinds: everywhere,
+        patterns: [#"(^|["']|echo )(install|blacklist) (overlay(fs)?|bridge|br_netfilter|veth|xfs)\#(end)"#]
+      ),
+      ScriptMistake(
+        id: .brokerCutOff,
+        effect: "disables a systemd unit that runs the broker",
+        help: "remove the command",
+        patterns: ["\(run)systemctl\(then)(disable|mask)\(then)(docker|containerd|kafka-node)([.]service)?\(end)"]
+      ),
+      ScriptMistake(
+        id: .scriptReboots,
+        effect: "reboots or stops the instance, which cancels your remaining scripts or commands",
+        help: "remove it, and prepare what needs a reboot in your own AMI (`instance.image`)",
+        patterns: ["\(run)((systemctl )?(reboot|shutdown|poweroff|halt)|init [06])($|[ ;&])"],
+        except: #"shutdown (-c|[=(])|reboot [=(]"#
+      ),
+      ScriptMistake(
+        id: .scriptNeedsBroker,
+        effect: "needs the broker, which starts only after this script has ended",
+        help: "move it to `cloud_config.runcmd`, which runs once the broker is up, or declare topics under `topics`",
+        kinds: [.early],
+        patterns: [
+          "\(run)(docker exec( -[a-z]+)* broker |kafka-node (tool|verify))", "^(until|while) .*kafka-node status",
+          "\(run)(nc|kcat|kafka-[a-z.-]+)\(then)(localhost|127.0.0.1)[: ]2?9092",
+        ],
+        unless: "[^&]& *$"
+      ),
+      ScriptMistake(
+        id: .scriptIsTemplate,
+        effect: template,
+        help: fill,
+        kinds: everywhere,
+        patterns: [#"%\{~? *(if|for) "#, #"\$\{(var|local|module)[.][a-z_]"#],
+        unless: "[.]tf(tpl)?( |$)"
+      ),
+      ScriptMistake(
+        id: .scriptIsTemplate,
+        effect: template,
+        help: fill,
+        patterns: [#"\$\{[a-z_]"#],
+        requires: "^/[^ ]*[.](tf)?tpl$"
+      ),
+    ]
+  }
+
+  /// The lines that have the mistake.
+  func lines(in texts: [UserText]) -> [UserText.Line] {
+    let candidates: [UserText] = texts.filter { kinds.contains($0.kind) || kinds.contains(.data) }
+    if candidates.isEmpty { return [] }
+    let patterns: [Pattern] = patterns.map(Pattern.init)
+    return candidates.flatMap { text -> [UserText.Line] in
+      let found: [UserText.Line] = text.lines.filter { line in
+        kinds.contains(line.isInHereDocument ? .data : text.kind) && patterns.contains { $0.matches(line.text) }
+      }
+      func has(_ expression: String) -> Bool {
+        ([text.path] + text.lines.map(\.text)).contains(where: Pattern(expression).matches)
+      }
+      if found.isEmpty || unless.map(has) == true || requires.map(has) == false { return [] }
+      let exception: Pattern? = except.map(Pattern.init)
+      return found.filter { exception?.matches($0.text) != true }
+    }
+  }
+}

@@ -1,0 +1,134 @@
+"""Boot scenarios with the ordinary accidents of a running cluster, and the status that each must show."""
+import re
+import shutil
+from functools import partial
+
+from . import checks, network
+from .blank import HAS_STARTED, check_records
+from .checks import expect, expect_match, wait_for_status
+from .clusters import write_more
+from .lab import Lab
+from .machine import Machine
+from .pasted import leave_free
+from .places import sh
+from .profile import settings
+from .runner import scenario
+from .volume import Volume
+
+
+def snapshot(lab: Lab, machine: Machine) -> Volume:
+    copy = lab.volume()
+    machine.out("fsfreeze --freeze /data")
+    shutil.copyfile(machine.volumes["data"].path, copy.path)
+    machine.out("fsfreeze --unfreeze /data")
+    return copy
+
+
+def stale_record(lab: Lab, machines: list[Machine]) -> None:
+    records = {machine.node.host: machine.address for machine in machines}
+    lab.network.resolve(records | {machines[2].node.host: network.GATEWAY})
+    try:
+        wait_for_status(machines[0], "^broker 3 is registered, but does not respond", 30)
+    finally:
+        lab.network.resolve(records)
+
+
+def other_zookeeper(_: Lab, machines: list[Machine]) -> None:
+    machines[1].out("docker stop zookeeper")
+    try:
+        wait_for_status(machines[0], f"^ZooKeeper at {machines[1].node.host}:2181 is not in a quorum", 30)
+    finally:
+        machines[1].out("docker start zookeeper")
+
+
+def unclean_setting(_: Lab, machines: list[Machine]) -> None:
+    alter = "kafka-node tool kafka-configs --entity-type brokers --entity-default --alter"
+    machines[0].out(f"{alter} --add-config unclean.leader.election.enable=true")
+    try:
+        wait_for_status(machines[1], "^unclean.leader.election.enable is on", 30)
+    finally:
+        machines[0].out(f"{alter} --delete-config unclean.leader.election.enable")
+    wait_for_status(machines[1], "^healthy$", 120)
+
+
+def restored(lab: Lab, machines: list[Machine]) -> None:
+    copies = [snapshot(lab, machine) for machine in machines]
+    for machine, copy in zip(machines, copies, strict=True):
+        machine.kill()
+        machine.new_instance()
+        machine.attach(copy)
+    for machine in machines:
+        machine.power_on()
+    check_records(lab, machines)
+
+
+def older_snapshot(lab: Lab, machines: list[Machine], is_crash: bool) -> None:
+    """Broker 3 stops last, and returns with a copy of its volume. After a crash it keeps its instance, whose Docker restarts the broker."""
+    *others, last = machines
+    copy = snapshot(lab, last)
+    others[0].records = write_more(lab, others[0])
+    for machine in others:
+        # The pause lets the broker's session expire.
+        machine.out("docker kill broker; sleep 12" if is_crash else "docker stop broker")
+    last.kill()
+    others[0].out("sleep 20")
+    for machine in others:
+        machine.out("docker start broker")
+    for machine in others:
+        machine.out("kafka-node verify")
+    status = checks.problems(others[0])
+    if not is_crash:
+        last.new_instance()
+    last.attach(copy)
+    last.power_on()
+    last.wait_for_console(f"sudo kafka-node elect-leaders|{HAS_STARTED}")
+    expect_match(last.console(), "this broker has a copy of its volume, and would erase the replicas on broker 1 2", "the console")
+    expect_match(status, r"^\d+ of \d+ partitions have no leader", "the status of another broker")
+    code, said = last.run("kafka-node elect-leaders")
+    expect(code, 0, f"the election ({said[-800:]})")
+    check_records(lab, machines)
+
+
+for name in ("zookeeper", "elr"):
+    after = f"blank-{name}"
+    scenario(f"stale-record-{name}", "the status reports a registered broker whose host name resolves to another address", after=after)(stale_record)
+    scenario(f"unclean-setting-{name}", "the status reports unclean elections that were left enabled", after=after)(unclean_setting)
+    if name == "zookeeper":
+        scenario("other-zookeeper", "the status reports a ZooKeeper server that is down on another node", after=after)(other_zookeeper)
+    scenario(f"restored-{name}", "a whole cluster starts from snapshots without a further step", after=after)(restored)
+    scenario(f"older-snapshot-{name}", "the broker that stopped last returns with an older snapshot; it waits, and no record is lost",
+             after=after)(partial(older_snapshot, is_crash=name == "elr"))
+
+
+@scenario("full-root", "a broker that crashes on a full root volume starts again once there is space", options=settings("services=[zookeeper, broker]"))
+def full_root(lab: Lab) -> None:
+    machine = lab.machine()
+    sh("mount", "-t", "tmpfs", "-o", "size=2G", "root", machine.root)
+    try:
+        machine.create_root()
+        machine.attach(lab.volume())
+        machine.power_on()
+        machine.wait_for_boot()
+        machine.out("cat /dev/zero > /filler")
+        checks.signal(machine, "KILL", "broker")
+        machine.out("for second in {1..10}; do cat /dev/zero >> /filler; sleep 1; done")
+        status = checks.problems(machine)
+        machine.out("rm /filler")
+        wait_for_status(machine, "^healthy$", 90)
+        expect_match(status, "^container broker is not up: .*no space left", "the status on the full volume")
+    finally:
+        machine.kill()
+        sh("umount", "--lazy", machine.root)
+
+
+@scenario("nearly-full", "at 90%, the status does not call the volume full, or advise deleting the reserve", after="dev")
+def nearly_full(_: Lab, machine: Machine) -> None:
+    leave_free(machine, 8)
+    status = checks.problems(machine)
+    machine.out("rm /data/filler")
+    expect(re.sub(r"9\d", "9x", status), "/data is 9x% used. Enlarge the volume.", "the status")
+
+
+@scenario("file-limit", "containers with Java 8 do not inherit an unlimited number of open files", after="dev")
+def file_limit(_: Lab, machine: Machine) -> None:
+    expect(machine.out("systemctl show -P LimitNOFILE containerd"), "1048576", "containerd's limit")
