@@ -97,7 +97,11 @@ package struct UserDataBuilder: Sendable {
   /// With `plainSupport`, the document will be compressed as a whole, and so encodes no file.
   private static func shared(_ script: BootScript, plainSupport: String?, in cluster: Cluster) -> UserData.Shared {
     let encodesFiles: Bool = plainSupport == nil && cluster.packing.shrunk >= .otherFiles
-    let support: [YAMLNode] = plainSupport.map { [NodeFile(path: supportPath, content: $0).item] } ?? []
+    // Escaped line breaks compress better than indented lines.
+    let style: Scalar.Style = cluster.packing.isLastOfForm ? .doubleQuoted : .literal
+    let support: [YAMLNode] =
+      plainSupport.map { [["path": .string(supportPath), "content": YAMLNode(.scalar(Scalar($0, style: style)))]] }
+      ?? []
     let unpack: [String] = encodesFiles && cluster.hasSettingsInSupport ? ["bash \(supportPath)"] : []
     // cloud-init's schema requires the permissions as a string.
     let main: YAMLNode = [

@@ -37,7 +37,7 @@ package final class Scratch {
 
   /// Runs the services of `prod` on every node, so that a test can change the nodes' number and ids.
   package func removePlacement() throws {
-    try write(read("profiles/prod.yaml").replacing(/on: \[\d\], /, with: ""), to: "profiles/prod.yaml")
+    try write(read("profiles/prod.yaml").replacing(#/on: \[\d\], /#, with: ""), to: "profiles/prod.yaml")
   }
 
   /// Deletes the line with `draft` from a profile.

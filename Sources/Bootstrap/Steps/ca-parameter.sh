@@ -5,7 +5,7 @@ subcommand=${1-}
 print_ca() {
   use_aws >&2
   aws ssm get-parameter --with-decryption --name "$AUTHORITY_PARAMETER" --query Parameter.Value --output text ||
-    fail "could not read the CA parameter $AUTHORITY_PARAMETER. Check that it exists and that the instance role may read it."
+    fail "could not read the CA parameter $AUTHORITY_PARAMETER. Check the instance role."
 }
 
 # Fails if ca.pem has certificates that are neither pinned nor signed by the pinned CA. Otherwise anyone who can write the parameter

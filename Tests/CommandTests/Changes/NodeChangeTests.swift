@@ -110,7 +110,8 @@ import Testing
       try notes(scratch.run(["check", "kraft-prod"])) == [
         "kafka-cloud-init: note: output/kraft-prod, brokers 1 and 3: nothing to do; nothing on the running instance "
           + "changes",
-        "kafka-cloud-init: note: output/kraft-prod, broker 2: the change to `rest-proxy` needs a restart" + restart,
+        "kafka-cloud-init: note: output/kraft-prod, broker 2: the change to `schema-registry` needs a restart"
+          + restart,
       ]
     )
   }
@@ -126,7 +127,7 @@ import Testing
     )
     let found = try notes(scratch.run(["check", "kraft-prod"] + groups))
     #expect(
-      found.count == 2 && found[1].contains(", broker 2: the change to `rest-proxy` needs a restart\n"),
+      found.count == 2 && found[1].contains(", broker 2: the change to `schema-registry` needs a restart\n"),
       "\(found)"
     )
     #expect(found[0].contains(", brokers 1 and 3: nothing to do now; "), "\(found)")

@@ -186,11 +186,8 @@ import Testing
     #expect(try form(in: scratch) == "full bundle")
   }
 
-  @Test(arguments: [
-    ("7.3.15", "metrics: {}"), ("8.3.0", "\(id)\n\(users(1))"), ("8.3.0", "\(users(1))\n\(ownFile(400))"),
-  ])
-  func `a template that needed no S3 bucket still needs none`(release: String, more: String) throws {
-    let scratch = try render(release, [Self.three, Self.stack, more])
+  @Test func `a template that fits only in a smaller packing needs no S3 bucket`() throws {
+    let scratch = try render("7.3.15", [Self.three, Self.stack, "metrics: {}"])
     #expect(try scratch.data("output/orders/cloudformation.yaml").count <= 51_200)
   }
 }

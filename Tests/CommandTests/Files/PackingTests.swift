@@ -119,6 +119,15 @@ import Testing
     #expect(try render(name, [topics, "scripts=[site.sh]"], in: scratch)[0].form == form)
   }
 
+  @Test func `a new secured profile for pasting needs no bundle`() throws {
+    let scratch = try Scratch()
+    _ = try scratch.run(
+      ["init", "orders", "--secure", "--delivery", "launch-template", "--cluster-id", "MkU3OEVBNTcwNTJENDM2Qg"]
+        + Self.zones
+    )
+    #expect(try render("orders", in: scratch)[0].form == "gzip")
+  }
+
   @Test func `cluster.sh, the state and diff read an encoded compose file`() throws {
     let scratch = try Scratch()
     try #require(try !render("prod", Self.crowded, in: scratch)[0].readable.contains("KAFKA_BROKER_ID"))

@@ -804,6 +804,7 @@ wait_if_blank() {
     wait_for_cluster
   fi
   volume_id > "$MOUNT/.volume-id"
+  sync "$MOUNT/.volume-id"
   chattr -i "$MOUNT/kafka-data"
 }
 
@@ -811,8 +812,10 @@ wait_if_blank() {
 wait_for_cluster() {
   local brokers='' partitions='' others=''
   if ! retry 60 find_cluster && ! find_brokers; then
-    # A copy that finds no broker is taken for a restore of the whole cluster.
-    has_data || fail_as_waiting
+    # If no other broker even listens, a copy is taken for a restore of the whole cluster.
+    if ! has_data || is_peer_listening; then
+      fail_as_waiting
+    fi
   elif [ "$brokers" ]; then
     # Check twice, because a new controller sends the brokers their list before the partitions (onControllerFailover in Kafka).
     retry 30 check_partitions || fail_as_blank
@@ -824,7 +827,11 @@ wait_for_cluster() {
 # Asks the brokers first, because one that is still up knows the partitions even if blank voters have formed a new quorum. Trying
 # their ports saves a container and a JVM.
 find_cluster() {
-  { [ "$(list_unreachable "${PEERS%% *}")" != "${PEERS%% *}" ] && find_brokers; } || is_new_cluster
+  { is_peer_listening && find_brokers; } || is_new_cluster
+}
+
+is_peer_listening() {
+  [ "$(list_unreachable "${PEERS%% *}")" != "${PEERS%% *}" ]
 }
 
 find_brokers() {
@@ -890,6 +897,9 @@ fail_as_blank() {
 # elect-leaders [BROKER...]: gives up the records that only this broker and the named ones had, and starts this broker.
 step_elect-leaders() {
   local LOST=$* brokers partitions down
+  if [[ $LOST = *[!0-9\ ]* ]] || has_word "$LOST" "$BROKER_ID"; then
+    fail "name only other brokers, by id."
+  fi
   if find_brokers; then
     partitions=$(ask_peers topics --describe)
     down=$(list_awaited)
