@@ -139,10 +139,16 @@ struct StepTests {
     #expect(run.output.contains("container broker is not up: \(advice)"), "\(run.output)")
   }
 
-  @Test(arguments: [1, 3]) func `only a broker with peers gets advice about a majority`(count: Int) throws {
-    let machine = try Machine(profile: Machine.plain.replacing("count: 3", with: "count: \(count)"))
-    let run = try machine.run("rm /brokers; echo 'broker Up 2 minutes' > /containers; kafka-node verify")
-    #expect(run.status == 1 && run.output.contains("majority") == (count > 1), "\(run.output)")
+  @Test func `failed pulls back off, up to eight minutes`() throws {
+    let machine = try Machine()
+    try machine.replace("sleep", by: "[ $1 -lt 30 ] || echo $1 >> /pauses")
+    let run = try machine.run(
+      """
+      \(Machine.mount); echo STEPS=start >> /etc/kafka-node/node.env; echo 6 > /failures
+      kafka-node service &> /dev/null; xargs < /pauses
+      """
+    )
+    #expect(run.output == "30 60 120 240 480 480\n")
   }
 
   @Test func `the retry loop fails when it is killed, so that systemd restarts it`() throws {

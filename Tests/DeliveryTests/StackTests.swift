@@ -146,7 +146,7 @@ import YAML
   }
 
   @Test func `a template for three brokers needs no S3 bucket, and describes the boot steps`() throws {
-    let services = "\nservices: [controller, broker, schema-registry]"
+    let services = "\nservices: [broker]"
     let scratch = try rendered(
       Self.own.replacing("\nservices: [controller, broker]", with: services).replacing("terraform, ", with: "")
     )
@@ -182,7 +182,7 @@ import YAML
     let withoutID = Self.own.replacing("cluster_id: 5CBO9xbrF00tFBLXuQO4-A\n", with: "")
     let scratch = try rendered(
       withoutID.replacing("orders.internal", with: "example.internal").replacing("terraform, ", with: "")
-        + "instance: {profile: mine}\n"
+        + "instance: {profile: mine}\ndata: {claim: false}\n"
     )
     let (tree, size) = try template(scratch)
     #expect(size < 51_200)

@@ -26,7 +26,8 @@ count_partitions() {
   lagging=$(topics --describe | count_under_replicated) || return
   for metric in unavailable:Offline under-min-isr:UnderMinIsr under-replicated:UnderReplicated; do
     if [ "$lagging" ]; then
-      count=$(topics --describe "--${metric%:*}-partitions" | sed -n '/Partition: /p' | wc -l) || return
+      count=$(topics --describe "--${metric%:*}-partitions" | count_under_replicated |
+        awk '{ all += $1 } END { print all }') || return
     fi
     echo "MetricName=${metric#*:}Partitions,Value=${count:-0}"
   done

@@ -30,10 +30,10 @@ import Testing
   @Test(arguments: ["", "draft: true"])
   func `a change of form is reported once, with the file to paste`(draft: String) throws {
     let scratch = try scratch("delivery: [launch-template]\n\(draft)")
-    let gzip = try render(scratch, topics: 70).errors
+    let gzip = try render(scratch, topics: 92).errors
     #expect(gzip.contains("changes from plain to gzip+base64\n"), "\(gzip)")
     #expect(gzip.contains("use output/shop/broker-ID/user-data.gz.base64 and select"))
-    #expect(try !render(scratch, topics: 71).errors.contains("changes from"))
+    #expect(try !render(scratch, topics: 93).errors.contains("changes from"))
     #expect(try render(scratch, topics: 600).errors.contains("run `cluster.sh upload-bundle` first"))
     #expect(try render(scratch).errors.contains("use output/shop/broker-ID/user-data.yaml and clear") == !draft.isEmpty)
   }

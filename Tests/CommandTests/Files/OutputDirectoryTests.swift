@@ -107,11 +107,11 @@ import Testing
     #expect(try scratch.shell("test -L \(path)").status == 0)
     #expect(
       try scratch.names("output/prod") == [
-        "README.md", "broker-1", "broker-2", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh",
+        ".gitattributes", "README.md", "broker-1", "broker-2", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh",
         "topology.svg",
       ]
     )
-    #expect(try scratch.names("elsewhere").count == (path == "output" ? 1 : 9))
+    #expect(try scratch.names("elsewhere").count == (path == "output" ? 1 : 10))
   }
 
   // MARK: Conflicting paths
