@@ -75,6 +75,8 @@ struct BootScript {
 
   /// The text without the lines that need a part that is not in `names`.
   static func selectingLines(of text: String, for names: Set<String>) -> String {
+    // Searching for a rare first byte is much faster.
+    if !text.bytewise.contains(condition.dropFirst()) { return text }
     let pieces: [Substring] = text.bytewise.split(separator: condition)
     return pieces.dropFirst().reduce(into: String(pieces[0])) { selected, piece in
       let name: Substring = piece.prefix(before: "\n")

@@ -5,7 +5,8 @@ import CZopfli
 ///
 /// The header has no file name or timestamp, so the same input always gives the same output.
 package func gzip(_ bytes: [UInt8], usesLargeBlocks: Bool = false) -> [UInt8] {
-  GzipStream(bytes, usesLargeBlocks: usesLargeBlocks).finish()
+  // Memory level 6 ends blocks earlier, so that YAML and shell code each get their own Huffman codes.
+  GzipStream(bytes, memoryLevel: usesLargeBlocks ? 9 : 6).finish()
 }
 
 /// The start of a gzip file, which is compressed once for any number of different ends.
@@ -16,16 +17,16 @@ package func gzip(_ bytes: [UInt8], usesLargeBlocks: Bool = false) -> [UInt8] {
   private let stream: UnsafeMutablePointer<z_stream> = .allocate(capacity: 1)
   private var output: [UInt8] = []
 
-  init(_ start: [UInt8], usesLargeBlocks: Bool) {
+  /// The default level is the cheapest to copy that keeps support.sh in one block.
+  init(_ start: [UInt8], memoryLevel: Int32 = 7) {
     unsafe stream.initialize(to: z_stream())
     // Use a window size of 15 bits. Adding 16 tells zlib to write the gzip format (zlib manual, deflateInit2).
-    // Memory level 6 ends blocks earlier, so that YAML and shell code each get their own Huffman codes.
     let status: Int32 = unsafe deflateInit2_(
       stream,
       Z_BEST_COMPRESSION,
       Z_DEFLATED,
       15 + 16,
-      usesLargeBlocks ? 9 : 6,
+      memoryLevel,
       Z_DEFAULT_STRATEGY,
       ZLIB_VERSION,
       Int32(MemoryLayout<z_stream>.size)

@@ -28,7 +28,9 @@ package enum NodeEnvironment {
   }
 
   private static func text(_ variables: [(name: String, value: String)]) -> String {
-    variables.map { "\($0.name)=\($0.value.shellQuoted)\n" }.joined()
+    variables.reduce(into: "") { text, variable in
+      for part in [variable.name, "=", variable.value.shellQuoted, "\n"] { text += part }
+    }
   }
 
   /// The variables in a node's node.env, in the order in which they are written.

@@ -35,7 +35,7 @@ package struct UserDataBuilder: Sendable {
     var support: String { script.support(keepsIndentation: packing.shrunk == .nothing) }
     compressedSupport =
       packing.form == .text
-      ? reusable?.compressedSupport ?? GzipStream(Array(support.utf8), usesLargeBlocks: true) : nil
+      ? reusable?.compressedSupport ?? GzipStream(Array(support.utf8)) : nil
     shared = Self.shared(script, plainSupport: packing.form == .text ? nil : support, in: cluster)
     bundle = cluster.bundle.map { _ in
       let files: [NodeFile] = nodeGroups.flatMap { NodeFile.all(of: $0, in: cluster) } + NodeFile.acls(of: cluster)
@@ -81,11 +81,16 @@ package struct UserDataBuilder: Sendable {
     }
   }
 
-  /// The part of the user-data that the profile determines, as text, with placeholders for the hash and our commands.
-  package static func documentWithoutCode(of nodeGroup: NodeGroup, _ nodes: [RenderedNode], in cluster: Cluster)
-    -> [UInt8]
+  /// The part of the largest user-data that the profile determines, as text, with placeholders for the hash and our commands.
+  package static func documentWithoutCode(of nodeGroups: [(NodeGroup, [RenderedNode])], in cluster: Cluster) -> [UInt8]
   {
-    let files: [YAMLNode] = NodeFile.all(of: nodes, in: cluster).map(\.item) + SystemFiles.ownFiles(of: cluster)
+    let contents: [[NodeFile]] = nodeGroups.map { NodeFile.all(of: $1, in: cluster) }
+    let sizes: [Int] = contents.map {
+      $0.reduce(0) { $0 + $1.path.utf8.count + YAMLNode.plainSize(of: Array($1.content.utf8)) }
+    }
+    let largest: Int = sizes.firstIndex(of: sizes.max() ?? 0) ?? 0
+    let nodeGroup: NodeGroup = nodeGroups[largest].0
+    let files: [YAMLNode] = contents[largest].map(\.item) + SystemFiles.ownFiles(of: cluster)
     return UserData(
       header: header(of: nodeGroup, launchHash: "00000000", in: cluster),
       files: files,

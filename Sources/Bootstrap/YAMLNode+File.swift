@@ -14,6 +14,11 @@ extension YAMLNode {
     return gunzipped(inner) ?? inner
   }
 
+  /// The size of a file's content as an indented block.
+  static func plainSize(of content: [UInt8]) -> Int {
+    content.lines.reduce(content.count) { $0 + ($1.isEmpty ? 0 : 4) }
+  }
+
   /// The entry in `gz+b64`, if that is shorter.
   var encodedIfShorter: YAMLNode {
     guard let content: Scalar = mapping?["content"]?.scalar, content.type == .string, mapping?["encoding"] == nil,
@@ -21,9 +26,8 @@ extension YAMLNode {
     else { return self }
     let bytes: [UInt8] = Array(content.text.utf8)
     let compressed: [UInt8] = gzip(bytes)
-    let plainSize: Int = bytes.lines.reduce(0) { $0 + ($1.isEmpty ? 0 : "    \n".utf8.count + $1.count) }
     let encodedSize: Int = "  encoding: gz+b64\n".utf8.count + (compressed.count + 2) / 3 * 4
-    if encodedSize >= plainSize { return self }
+    if encodedSize >= Self.plainSize(of: bytes) { return self }
     var file: Mapping = mapping ?? Mapping()
     // The long line comes last.
     file["content"] = nil

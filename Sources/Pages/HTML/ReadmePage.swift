@@ -116,7 +116,7 @@ private struct Line {
   private var consumedCount = 0
 
   private init(_ text: Substring) {
-    bytes = Array(text.utf8)
+    bytes = Array(String(text).utf8)
   }
 
   static func parts(of text: Substring) -> [Element.Content] {

@@ -17,9 +17,11 @@ package enum LegacyUserData {
     if cluster.isSecured { return .max }
     // Nodes whose compose files have one size differ only in their ids.
     var seen: Set<Int> = []
-    let sizes: [Int] = zip(cluster.nodeGroups, nodeGroups).filter { seen.insert($1[0].composeFile.count).inserted }
-      .map { contentSize(of: UserDataBuilder.documentWithoutCode(of: $0, $1, in: cluster), in: cluster) }
-    return (sizes.max() ?? 0) + codeSize(of: nodeGroups.flatMap(\.self), in: cluster)
+    let distinct: [(NodeGroup, [RenderedNode])] = zip(cluster.nodeGroups, nodeGroups).filter {
+      seen.insert($1[0].composeFile.count).inserted
+    }
+    return contentSize(of: UserDataBuilder.documentWithoutCode(of: distinct, in: cluster), in: cluster)
+      + codeSize(of: nodeGroups.flatMap(\.self), in: cluster)
   }
 
   private static func contentSize(of document: [UInt8], in cluster: Cluster) -> Int {
