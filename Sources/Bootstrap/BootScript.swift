@@ -20,7 +20,9 @@ struct BootScript {
 
   /// The text of /usr/sbin/kafka-node.
   let main: String
-  /// The units and Docker's settings that cloud-init writes. support.sh writes the others.
+  /// The units and Docker's settings that cloud-init writes.
+  ///
+  /// support.sh writes the others.
   let systemFiles: [NodeFile]
   /// The first commands of `runcmd`.
   let startCommands: [String]

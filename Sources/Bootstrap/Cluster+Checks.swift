@@ -20,7 +20,9 @@ extension Cluster {
       && !brokerProperties.contains { $0.name.value == "inter.broker.protocol.version" }
   }
 
-  /// Whether a controller may fail to register. Release 8.2.1 fixes that, as do late patches of 8.0 and 8.1 (KAFKA-20247).
+  /// Whether a controller may fail to register.
+  ///
+  /// Release 8.2.1 fixes that, as do late patches of 8.0 and 8.1 (KAFKA-20247).
   var mayLoseRegistration: Bool { registersControllers && release.number < Version(8, 2, 1) }
 
   /// The addresses of the other nodes' ZooKeeper servers or controllers.

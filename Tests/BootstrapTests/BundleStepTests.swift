@@ -109,7 +109,8 @@ struct BundleStepTests {
     }
     // `status` calls these only once the volume is mounted.
     let later: Set<Substring> = [
-      "require_docker", "check_certificates", "check_quorum", "topics", "count_under_replicated", "has_free_space", "start_error",
+      "require_docker", "check_certificates", "check_quorum", "topics", "count_under_replicated", "has_free_space",
+      "start_error",
     ]
     #expect(Set(missing).subtracting(later) == ["install_bundle"])
   }

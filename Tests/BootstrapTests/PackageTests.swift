@@ -28,7 +28,10 @@ struct PackageTests {
       "\(Self.noDocker); rm /commands/apt-get /usr/bin/apt-get; kafka-node packages; cat /calls"
     )
     let options = "-qy --setopt=timeout=10 --setopt=amazonlinux.skip_if_unavailable=0"
-    #expect(run.output.contains("yum \(options) install diffutils docker e2fsprogs git nvme-cli xfsprogs\n"), "\(run.output)")
+    #expect(
+      run.output.contains("yum \(options) install diffutils docker e2fsprogs git nvme-cli xfsprogs\n"),
+      "\(run.output)"
+    )
   }
 
   @Test func `Docker's client is installed if the daemon's package lacks it`() throws {

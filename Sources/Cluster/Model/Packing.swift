@@ -1,9 +1,13 @@
 package import Catalog
 package import Services
 
-/// One way to fit a cluster's user-data into EC2's size limit. Every packing gives the nodes the same code.
+/// One way to fit a cluster's user-data into EC2's size limit.
+///
+/// Every packing gives the nodes the same code.
 package struct Packing: Sendable {
-  /// What is made smaller. Each case includes the earlier ones.
+  /// What is made smaller.
+  ///
+  /// Each case includes the earlier ones.
   package enum Shrunk: Sendable, Comparable {
     case nothing
     /// Our code and units move to support.sh without indentation, except mkfs.xfs, fstab, chown and the checkout.
@@ -26,7 +30,9 @@ package struct Packing: Sendable {
   package let shrunk: Shrunk
   /// The content that nodes download; nil unless the form is `bundle`.
   package let bundle: BundleContent?
-  /// Whether the form would change next. The header then leaves its advice to the README, and zopfli compresses what needs it.
+  /// Whether the form would change next.
+  ///
+  /// The header then leaves its advice to the README, and zopfli compresses what needs it.
   package let isLastOfForm: Bool
 
   private init(_ form: UserDataForm, _ shrunk: Shrunk, bundle: BundleContent? = nil, isLastOfForm: Bool = false) {
@@ -60,7 +66,9 @@ package enum BundleContent: Sendable, CaseIterable {
 extension Cluster {
   package var bundle: BundleContent? { packing.bundle }
 
-  /// Whether the end of support.sh writes node.env, which compresses best. That is too late for a script of the user's that reads it.
+  /// Whether the end of support.sh writes node.env, which compresses best.
+  ///
+  /// That is too late for a script of the user's that reads it.
   package var hasSettingsInSupport: Bool {
     packing.shrunk >= .otherFiles && !ownFiles.contains { isBootScript($0.path) }
   }

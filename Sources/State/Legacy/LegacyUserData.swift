@@ -4,7 +4,9 @@ package import Compose
 import Diagnostics
 import Text
 
-/// The size by which earlier versions chose between text and gzip. A profile without `user_data_form` keeps that choice.
+/// The size by which earlier versions chose between text and gzip.
+///
+/// A profile without `user_data_form` keeps that choice.
 package enum LegacyUserData {
   /// The lines of node.env that version 0.6 did not write.
   private static let laterVariables: [String] = ["PEERS", "PEER_VOTERS", "QUORUM", "CONTROLLER_LISTENERS"].map {

@@ -8,7 +8,9 @@ import YAML
 enum ScriptFiles {
   /// The names on the node begin with two digits, which keep the order.
   private static let maxCount: Int = 99
-  /// The limit in bytes on all scripts together. To fit EC2's limit, more would have to shrink to a sixteenth.
+  /// The limit in bytes on all scripts together.
+  ///
+  /// To fit EC2's limit, more would have to shrink to a sixteenth.
   private static let maxSize: Int = 16 * UserData.limit
 
   /// The profile with each script added to `cloud_config.write_files`, where the checks of the user's own files apply to it.

@@ -32,7 +32,9 @@ import Testing
     #expect(try Scratch().shell("\(render); (cd output/dev; \(edit)); \(render) --check").status == status)
   }
 
-  @Test(arguments: [("prod", 0), ("prod --strict", 1), ("prod --strict --json", 1), ("quickstart --strict --set cluster=shop", 0)])
+  @Test(arguments: [
+    ("prod", 0), ("prod --strict", 1), ("prod --strict --json", 1), ("quickstart --strict --set cluster=shop", 0),
+  ])
   func `a strict check fails on a warning, but not on a note`(arguments: String, status: Int32) throws {
     #expect(try Scratch().shell("\"$PROGRAM\" check \(arguments)").status == status)
   }

@@ -107,7 +107,8 @@ import Testing
     #expect(try scratch.shell("test -L \(path)").status == 0)
     #expect(
       try scratch.names("output/prod") == [
-        ".gitattributes", "README.md", "broker-1", "broker-2", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh",
+        ".gitattributes", "README.md", "broker-1", "broker-2", "cluster.json", "cluster.sh", "iam", "index.html",
+        "support.sh",
         "topology.svg",
       ]
     )
