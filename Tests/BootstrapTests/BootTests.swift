@@ -60,7 +60,7 @@ struct BootTests {
     // The fault is fixed while the service waits for the second time.
     try machine.replace(
       "sleep",
-      by: "[ $1 = 30 ] || exit 0; echo >> /waits; [ $(wc -l < /waits) != 2 ] || mv /gone \(fault.missing)"
+      by: "[ $1 -ge 30 ] || exit 0; echo >> /waits; [ $(wc -l < /waits) != 2 ] || mv /gone \(fault.missing)"
     )
     try machine.replace("blkid", by: #"[ -e /disks ] && exec /usr/sbin/blkid "$@""#)
     let run = try machine.run(
@@ -189,6 +189,6 @@ struct BootTests {
     try machine.set(["STEPS": "verify checkout"])
     try machine.replace("sleep", by: "echo $1 >> /pauses; [ $(wc -l < /pauses) -lt 4 ] || kill $PPID")
     try machine.replace("git", by: "timeout 20 kafka-node mount; exit 1")
-    #expect(try machine.run("kafka-node service &> /dev/null; ls /data && cat /pauses").output == "30\n90\n30\n90\n")
+    #expect(try machine.run("kafka-node service &> /dev/null; ls /data && cat /pauses").output == "30\n60\n120\n240\n")
   }
 }

@@ -84,7 +84,7 @@ struct FreeSpaceTests {
       try fill("leave 25; \(start); { leave 15; leave 35; } > /dev/null; \(start); rm /data/reserve; \(start)") == """
         25:
         0
-        kafka-node: /data is full. Enlarge the volume. Or stop the producers, delete /data/reserve, and shorten the retention.
+        kafka-node: /data is full. Enlarge the volume, or stop the producers and delete /data/reserve.
         1
         0
 

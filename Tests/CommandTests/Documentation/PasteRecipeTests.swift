@@ -280,7 +280,7 @@ import Testing
       """
       kafka-cloud-init() { "$PROGRAM" "$@" &> log; }
       kafka-cloud-init init orders --brokers 1 --zones us-east-1a --delivery launch-template
-      echo 'user_data_form: \(form)' >> profiles/orders.yaml
+      sed -i '/^user_data_form/s/text/\(form)/' profiles/orders.yaml
       kafka-cloud-init render orders
       \(blocks[3])
       AWS_SESSION_TOKEN=administrator terraform apply -auto-approve > log

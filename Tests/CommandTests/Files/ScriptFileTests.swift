@@ -81,6 +81,7 @@ import Testing
     ("fallocate -l 1G $a; mkswap $a; lsblk", ""),
     ("a=$(lsblk)\nmkswap $a", "script-uses-data-volume"),
     ("/sbin/mkfs.ext4 \"/dev/$a\" > /dev/null", "script-uses-data-volume"),
+    ("token = response.text", ""), ("DB_SECRET=prod/db", ""),
     ("iptables -F", ""), ("iptables -P INPUT DROP", "broker-cut-off"), ("ufw allow from 198.18.0.0/24\nufw enable", ""),
     ("echo 'done; reboot now'", ""), ("cat > a <<'E'\nreboot\nE", ""), ("cp /etc/docker/daemon.json /root", ""),
     ("a=$(curl 169.254.169.254/latest/meta-data/mac)", "metadata-without-token"),

@@ -48,13 +48,13 @@ struct ScriptMistake {
       help: "make the script download the secret, with a permission from `instance.policies`",
       kinds: everywhere,
       patterns: [
-        "\(name) ?= ?\(value)", #"\#(name)"?: ?["']?[a-z0-9][^ "'$]{3,}[0-9]"#,
+        "\(name)=\(value)", #"\#(name)"?(:| =) ?["']?[a-z0-9][^ "'$.(]{3,}[0-9]"#,
         "(--[a-z-]*|configure set [a-z_.]*)\(name) \(value)",
         ": bearer \(value)", "://[^ /:$]+:[^ /@$]+@", "(docker login|sshpass)\(then)-p ?\(value)",
         "curl\(then)(-u|--user) ?[^ :]+:\(value)",
         #"echo (-n )?\#(value)[^|$]*\|.*(chpasswd|--password-stdin|passwd --stdin)"#,
       ],
-      except: #"--(disabled|no|ask|with)-\#(name)|\#(name)[ =:"']+(arn:|(dis|en)abled|required)|chpasswd -e"#
+      except: #"--(disabled|no|ask|with)-\#(name)|\#(name)[ =:"']+(arn:|(dis|en)abled|required)|chpasswd -e|secret=.?[a-z-]+/[a-z/_-]+.?$"#
     )
   }
 
@@ -84,7 +84,7 @@ struct ScriptMistake {
         "\(run)(cp|mv|install)\(then)\(path)[^ ]*$", "\(run)(curl|wget|tar|unzip)\(then)-[a-z]*[ocd] \(path)",
       ]
     }
-    let lists: String = " (print|--list)"
+    let lists: String = " (print|--list|--version)"
     return [
       mistake(
         [
