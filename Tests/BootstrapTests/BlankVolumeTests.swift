@@ -122,11 +122,13 @@ struct BlankVolumeTests {
   }
 
   @Test(arguments: [
-    "rm /zookeeper /brokers", "rm /brokers; echo [] >> /zookeeper",
+    "rm /zookeeper /brokers", "rm /brokers",
     "touch /data/kafka-data/recovery-point-offset-checkpoint",
   ])
   func `a first launch and a node with data do not wait`(setUp: String) throws {
-    #expect(try run("start", on: machine(["none 1,2 1"]), after: setUp) == "started\n")
+    let machine = try machine(["none 1,2 1"])
+    try machine.replace("zookeeper-shell", by: "echo []")
+    #expect(try run("start", on: machine, after: setUp) == "started\n")
   }
 
   @Test(arguments: [

@@ -64,7 +64,7 @@ struct BootTests {
     )
     try machine.replace("blkid", by: #"[ -e /disks ] && exec /usr/sbin/blkid "$@""#)
     let run = try machine.run(
-      "mv \(fault.missing) /gone; timeout 120 kafka-node service; echo status $?",
+      "mv \(fault.missing) /gone; /usr/bin/timeout 120 kafka-node service; echo status $?",
       withStepNames: true
     )
     let steps = run.output.matches(of: #/kafka-node: ([a-z-]+)\n/#).map { String($0.output.1) }
@@ -188,7 +188,8 @@ struct BootTests {
     let machine = try machine()
     try machine.set(["STEPS": "verify checkout"])
     try machine.replace("sleep", by: "echo $1 >> /pauses; [ $(wc -l < /pauses) -lt 4 ] || kill $PPID")
-    try machine.replace("git", by: "timeout 20 kafka-node mount; exit 1")
-    #expect(try machine.run("kafka-node service &> /dev/null; ls /data && cat /pauses").output == "30\n60\n120\n240\n")
+    try machine.replace("git", by: "[ $1 != init ] || exec mkdir -p $3; timeout 20 kafka-node mount; exit 1")
+    let run = try machine.run("kafka-node service &> /dev/null; ls /data && cat /pauses")
+    #expect(run.output == "30\n60\n120\n240\n")
   }
 }

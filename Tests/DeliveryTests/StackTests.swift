@@ -146,7 +146,7 @@ import YAML
   }
 
   @Test func `a template for three brokers needs no S3 bucket, and describes the boot steps`() throws {
-    let services = "\nservices: [broker]"
+    let services = "\nservices: [broker]\nuser_data_form: gzip"
     let scratch = try rendered(
       Self.own.replacing("\nservices: [controller, broker]", with: services).replacing("terraform, ", with: "")
     )
