@@ -40,3 +40,10 @@ package struct History<Value: Sendable>: Sendable {
   /// The value that applies to `version`, or nil if it is older than the first entry.
   package func value(at version: Version) -> Value? { entries.last { $0.from <= version }?.value }
 }
+
+extension KafkaVersion {
+  /// The newest version whose properties and image tags are errors in the profile of an older release.
+  ///
+  /// Never raise this. Those of later versions got only a warning while they were unknown, and such a profile must stay valid.
+  package static let lastToReject: KafkaVersion = KafkaVersion(4, 3)
+}

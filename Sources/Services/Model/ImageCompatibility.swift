@@ -89,7 +89,8 @@ extension Release {
     }
     if let later { return .laterPatch(later) }
     let other =
-      versions.first { Release.named($0.text)?.line.isKnown == true } ?? (isConfluents ? reference.leadingVersion : nil)
+      versions.first { Release.named($0.text).map { $0.line.isKnown && $0.kafka <= max(kafka, .lastToReject) } == true }
+      ?? (isConfluents ? reference.leadingVersion : nil)
     if let other { return .incompatible("is from release \(other.text), but the cluster uses \(version)") }
     if isConfluents, let named = reference.line {
       return named == (line.major, line.minor)

@@ -160,7 +160,10 @@ struct BrokerPropertyRule: Rule {
     let message = "Kafka \(context.release.kafkaVersion) has no property `\(name.value)`"
     let own = String(name.value.removingPrefix(prefix) ?? "")
     if let help = otherVersions(own, in: context) {
-      return diagnostics.error(.unknownProperty, message, at: name.location, help: help)
+      let isError: Bool = BrokerProperty.definitions(of: own).contains { $0.first <= .lastToReject }
+      return diagnostics.append(
+        Diagnostic(isError ? .error : .warning, .unknownProperty, message, at: name.location, help: help)
+      )
     }
     let known = BrokerProperty.VersionCatalog(to: context.release.kafka).all
     let suggestion = SettingSuggestion(for: own, value: property.value.value, at: name.location, prefix: prefix)
