@@ -69,7 +69,15 @@ package struct Pipeline {
     let carryover: Carryover =
       purpose == .paste && state?.deployment == nil ? .forPasting : state?.carryover ?? .forPasting
     if let cluster: Cluster = request.resolved(with: carryover, into: &found) {
-      return ResolvedProfile(cluster: cluster, state: state, carryover: carryover)
+      return ResolvedProfile(cluster: cluster, state: state, carryover: carryover, isDraft: request.isDraft)
+    }
+    if request.isDraft, state?.isLaunched != true, found.all.contains(where: { $0.id == .noZooKeeper }) {
+      diagnostics.note(
+        .draftChange,
+        "for a new cluster on this release, start from the profile `kraft-prod` (three brokers) or `kraft-dev` (one)",
+        at: nil,
+        help: "or write a profile with `kafka-cloud-init init`"
+      )
     }
     // A distant release often rejects settings that the running one needs. The route says when to change them.
     if let deployment: Deployment = state?.deployment ?? state?.replacedDraft,

@@ -23,6 +23,8 @@ package struct Rendering: Sendable {
   package private(set) var files: [OutputFile] = []
   /// Whether the files replace those of a draft.
   package let replacesDraft: Bool
+  /// Whether the profile has `draft: true`.
+  package let isDraft: Bool
   let hasOwnGitAttributes: Bool
   let userData: PackedUserData
   let carryover: Carryover
@@ -42,12 +44,12 @@ package struct Rendering: Sendable {
     previousFiles = resolved.state?.generatedFiles
     carryover = resolved.carryover
     replacesDraft = resolved.state?.isDraft == true
+    isDraft = resolved.isDraft
     hasOwnGitAttributes = resolved.state?.hasOwnGitAttributes == true
     lineage = Lineage(
       of: cluster,
       files: {
-        let template: [[UInt8]] = userData.template.map { [$0.bytes] } ?? []
-        return (userData.nodeGroups.map(\.document), [userData.nodeGroups[0].nodes[0].composeFile] + template)
+        (userData.nodeGroups.map(\.document), userData.nodeGroups[0].nodes[0].composeFile, userData.template?.bytes)
       },
       stage: rollout.order.stage,
       abandonsUpgrade: rollout.order.abandonsUpgrade,

@@ -9,6 +9,7 @@ struct ResolvedProfile {
   /// The previous render; nil if it is not compared.
   let state: PreviousState?
   let carryover: Carryover
+  let isDraft: Bool
 
   /// Warns if the cluster uses the name of a built-in profile.
   ///

@@ -9,7 +9,7 @@ package struct Element: Sendable {
 
   /// The tags used in our pages and diagrams.
   package enum Name: String, Sendable {
-    case a, body, button, code, desc, details, div, em, g, h1, h2, h3, head, html, li, main, meta, ol, p, pre
+    case a, body, button, code, desc, details, div, em, g, h1, h2, head, html, li, main, meta, nav, ol, p, pre
     case rect, script, section, strong, style, summary, svg, table, td, text, th, title, tr, ul
 
     /// Whether the element has no end tag in HTML (HTML Living Standard, 13.1.2, "void elements").

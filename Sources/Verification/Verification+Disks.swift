@@ -47,7 +47,7 @@ extension Verification {
         planned: "less than \(Self.fullPercent)% used",
         seen: seen,
         help:
-          "a broker stops when its disk is full: enlarge the data volumes of all brokers (see the cluster's README) "
+          "a broker stops when its disk is full: enlarge the data volumes of all brokers (see docs/change.md) "
           + "or reduce retention"
       )
       check.needsManualAction = true

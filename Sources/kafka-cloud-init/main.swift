@@ -41,11 +41,15 @@ private func run(_ arguments: [String]) -> ExitStatus {
   }
 }
 
-/// The hint to print if the command or the profile argument is missing; nil for other usage errors.
+/// The hint for a mistake that new users often make; nil for other usage errors.
 private func gettingStartedHelp(after error: UsageError) -> String? {
   let program = Program.kafkaCloudInit.name
   switch error.problem {
   case .missingCommand, .missingOperand(.profile), .missingOperand(.profiles): break
+  case .unknownCommand(let word) where ["launch", "roll", "status", "connect", "tunnel", "delete"].contains(word):
+    return "`\(word)` is a command of the script that `render` writes: run `./output/CLUSTER/cluster.sh \(word)`"
+  case .unknownOption("--region", _) where error.command?.name == "init":
+    return "the zones select the region: use `--zones us-east-1a,us-east-1b,us-east-1c`"
   default: return nil
   }
   let names = profileNames()

@@ -198,8 +198,11 @@ import Testing
     expect(head() + "lifecycle_hook: «true»\n", gives: .error("no-group"))
   }
 
-  @Test func `alarms need Terraform or CloudFormation and exactly one valid receiver`() {
-    expect(head() + "alarms: «{»email: ops@example.com}\n", gives: .error("no-alarms"))
+  @Test func `alarms must fit a stack, and need exactly one valid receiver`() {
+    expect(
+      head("nodes: {count: 168, host: 'k-{id}.example'}") + "alarms: «{»email: ops@example.com}\n",
+      gives: .error("no-alarms")
+    )
     expect(head() + "delivery: [terraform]\nalarms: «{»}\n", gives: .error("alarm-receiver"))
     expect(
       head()

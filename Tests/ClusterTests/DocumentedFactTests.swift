@@ -13,9 +13,10 @@ import Testing
     #expect(row.contains("`\(service.name)`"))
   }
 
-  @Test func `the README has the oldest and the newest release`() throws {
-    let text = try String(contentsOf: Scratch.checkout.appending(path: "README.md"), encoding: .utf8)
-    let releases = Release.all.map(\.version)
-    #expect(text.contains("Every release from \(try #require(releases.last)) to \(releases[0]) is accepted"))
+  @Test func `the manual has the oldest, the recommended and the newest release`() throws {
+    let text = try String(contentsOf: Scratch.checkout.appending(path: "docs/launch.md"), encoding: .utf8)
+    for release in [try #require(Release.all.last), .recommended, Release.all[0]] {
+      #expect(text.contains(release.version))
+    }
   }
 }

@@ -44,6 +44,42 @@ extension ClusterScriptTests {
     #expect(outcome.output == "\(done)1\n\(done)\(asked)\(asked)0\n3\n", "\(outcome.errors)")
   }
 
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `files without a history state the risk and continue, unless they were deployed and replaced`() throws {
+    let outcome = try runLaunched(
+      """
+      \(Self.stale)
+      keep
+      for hours in 720 240 720 240; do rm -r output && draw --set broker.log.retention.hours=$hours && cluster launch --no-wait; done
+      grep -c 'do not record what' lab/said
+      # A change that version 0.6 has rendered, which left no hashes.
+      draw --set broker.log.retention.hours=200
+      sed -i '/earlier_user_data/d; /"program"/s/: .*/: "0.6.0",/' output/shop/cluster.json
+      draw --set broker.log.retention.hours=200 --set broker.num.io.threads=9
+      cluster launch --no-wait
+      stale launch --no-wait
+      """
+    )
+    #expect(
+      outcome.output == "2\nApply it from these files\nKafka will DELETE records older than 7 days\n",
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test func `a template is recognized although AWS returns question marks for other characters than ASCII`() throws {
+    let scratch = try rendered(profile("shop", "delivery: [cloudformation]\ninstance: {tags: {Owner: Jürgen}}"))
+    let outcome = try scratch.shell(
+      """
+      deployed_template=$(sed 's/ü/?/' output/shop/cloudformation.yaml)
+      "$PROGRAM" render *.yaml --set broker.log.retention.hours=72
+      eval "$(grep -E '^(EARLIER_USER_DATA=|hash_text)' output/shop/cluster.sh)"
+      . '\(Scratch.checkout.path)/Sources/Operations/Commands/Checks/older-files.sh'
+      cd output/shop && is_template_descended && ! deployed_template=other is_template_descended
+      """
+    )
+    #expect(outcome.status == 0, "\(outcome)")
+  }
+
   @Test(.enabled(if: hasAWS, missingAWS), arguments: tracked)
   func `older files ask before they open a port or attach a policy, and never shrink a volume`(form: String) throws {
     let outcome = try run(

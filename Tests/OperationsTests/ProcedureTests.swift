@@ -4,7 +4,7 @@ import Testing
 
 /// The manual's procedures, run from its own commands.
 extension ClusterScriptTests {
-  /// `manual PAGE HEADING [BLOCK]` runs the section's code blocks, or one of them, and answers their questions with yes.
+  /// `manual PAGE NAME` runs a code block, and answers its questions with yes.
   ///
   /// `EDIT` is a sed command for the code, and `ANSWER` another answer.
   private static let manual = #"""
@@ -12,9 +12,7 @@ extension ClusterScriptTests {
     ./output/shop/cluster.sh() { output/shop/cluster.sh "$@" 2>> lab/said < <(yes "${ANSWER:-y}"); }
     manual() {
       local commands
-      commands=$(awk -v heading="$2" -v wanted="${3-}" '/^#/ { sub(/^#+ /, ""); is_inside = $0 == heading }
-        is_inside && /^    / { block += !previous; if (wanted == "" || block == wanted) print }
-        { previous = NF }' '\#(Scratch.checkout.path)'/docs/$1.md | sed "s/orders/shop/g; s/us-east-1/ap-northeast-2/g; ${EDIT-}")
+      commands=$(sed -n "/ name=$2\$/,/\`\`\`\$/{/\`\`\`/!p}" '\#(Scratch.checkout.path)'/docs/$1.md | sed "s/orders/shop/g; s/us-east-1/ap-northeast-2/g; ${EDIT-}")
       [ "$commands" ]
       eval "$commands"
     }
@@ -35,11 +33,11 @@ extension ClusterScriptTests {
       \(Self.manual)
       volumes > data
       echo 'security: {}' >> cluster.yaml
-      manual secure 'All at once' 1
+      manual secure new-directory
       cluster shell 1 sudo kafka-node stop
       failed cluster launch --no-wait | grep -o 'requires.*checked'
-      manual secure 'All at once' 2
-      INSTANCES=$(instances) manual secure 'All at once' 3 | tail -n 1 | cut -d . -f 1
+      manual secure stop-all
+      INSTANCES=$(instances) manual secure replace-all | tail -n 1 | cut -d . -f 1
       volumes | cmp - data
       tags
       roll_plan
@@ -68,7 +66,7 @@ extension ClusterScriptTests {
       cp -r output/shop before
       upgrade() { release 8.3.0 && draw && echo cp-kafka:8.3 > lab/fatal && ! cluster roll && tags | cut -d / -f 1 && release 8.1.0; }
       upgrade
-      manual change 'Abandon an upgrade'
+      manual upgrade abandon
       tags | cut -d / -f 1
       upgrade
       cp output/shop/launched-in before && rm -r output/shop && cp -r before output/shop
@@ -108,7 +106,7 @@ extension ClusterScriptTests {
       cluster launch > /dev/null
       for brokers in 1 3 3; do draw; seq $brokers > lab/brokers; cluster roll --yes > /dev/null; done
       mv output/shop lost
-      ACCOUNT=$AWS_ACCESS_KEY_ID REGION=ap-northeast-2 manual recover 'The output directory is lost' 2
+      ACCOUNT=$AWS_ACCESS_KEY_ID REGION=ap-northeast-2 manual recover repeat-growth
       diff -r -x cluster.json -x cluster.sh -x launched-in -x iam lost output/shop
       """,
       "shop"
@@ -124,24 +122,25 @@ extension ClusterScriptTests {
       \(Self.snapshots)
       last() { manual "$@" > printed && tail -n 1 printed | cut -d . -f 1 | masked; }
       rm -r output
-      last recover 'The output directory is lost' 1
+      last recover render-again
       sed -i '$a broker: {log.retention.hours: 72}' cluster.yaml
-      last change 'Change a cluster'
+      last cluster-sh roll
       sed -i 's/count: 3/count: 4/' cluster.yaml && seq 4 > lab/brokers
-      last change 'More brokers'
+      manual change add-brokers > /dev/null
+      EDIT=s/,5,6// last change spread
       rm lab/moving
-      manual change 'Fewer brokers' 1 > /dev/null
+      manual change empty-broker > /dev/null
       sed -i 's/count: 4/count: 3/' cluster.yaml && seq 3 > lab/brokers && rm -r output/shop/broker-4 && draw
       cluster launch | cut -d . -f 1
       aws ec2 terminate-instances --instance-ids $(tagged describe-instances Name=tag:kafka-broker-id,Values=4 --query 'Reservations[].Instances[].InstanceId') > /dev/null
       aws ec2 delete-volume --volume-id $(tagged describe-volumes Name=tag:kafka-broker-id,Values=4 Name=status,Values=available --query 'Volumes[].VolumeId')
-      manual recover 'Replace an instance' 1
+      cluster replace 2
       sed -i 's/ap-northeast-2b/ap-northeast-2a/' cluster.yaml
-      last recover 'Move a broker to another zone' | cut -d , -f 1
+      last recover relocate | cut -d , -f 1
       back_up 2026-12-21T03:00
-      manual recover Restore > /dev/null
+      manual recover restore > /dev/null
       has 2026-12-21T03:00
-      ANSWER=shop last recover 'Delete a cluster'
+      ANSWER=shop last cluster-sh delete
       """
     )
     #expect(
@@ -165,7 +164,7 @@ extension ClusterScriptTests {
       \(Self.manual)
       \(Self.emptyAccount)
       ensemble() { draw --set release=7.9.8 --set "services={broker: {}, zookeeper: {on: [$1]}}"; }
-      by_hand() { for id in 1 2 3; do EDIT="s/broker-1/broker-$id/; s/shell 1/shell $id/" manual change 'Change the ZooKeeper ensemble'; done; }
+      by_hand() { for id in 1 2 3; do EDIT="s/broker-1/broker-$id/; s/shell 1/shell $id/" manual upgrade ensemble; done; }
       rm -r output && ensemble 1,2,3 && cluster launch --no-wait && roll_plan
       ensemble 1,2 && by_hand && ensemble 1 && by_hand
       cluster launch --no-wait

@@ -20,18 +20,26 @@ import Testing
 
     """
 
-  @Test func `the README has four short steps, and the rest is collapsed`() throws {
-    for more in ["", "delivery: [terraform]\n", "delivery: [cloudformation]\nidentity: volume\n", "security: {}\n"] {
-      let text = try readme(Self.three + more)
-      let titles = text.split(separator: "\n").filter { $0.hasPrefix("#") }
-      #expect(
-        titles == [
-          "# Cluster shop", "## 1. Launch", "## 2. Connect", "## 3. Check", "## 4. Operate",
-        ]
-      )
-      let visible = text.replacing(#/<details>.*?</details>/#.dotMatchesNewlines(), with: "")
-      #expect(visible.split(whereSeparator: \.isWhitespace).count < 600)
+  @Test func `pasting is in the open, and needs no script`() throws {
+    let text = try readme(
+      Self.three + "delivery: [launch-template]\nidentity: volume\nroute53: {zone_id: Z0123456789}\n"
+    )
+    let launch = try #require(text.firstMatch(of: #/(?s)## Launch.*?<details>/#)).0
+    #expect(launch.contains("User data | Paste `brokers/user-data.gz.base64`") && !launch.contains("cluster.sh"))
+  }
+
+  @Test(arguments: ["alarms: {email: ops@example.com}", "backup: {days: 7}"])
+  func `the README names a missing protection`(line: String) throws {
+    let key = "`\(line.prefix { $0 != " " }) {"
+    #expect(try readme(Self.three).contains(key) && !readme(Self.three + line).contains(key))
+  }
+
+  @Test func `the README lists the hosts that this cluster's nodes connect to`() throws {
+    let (plain, more) = (try readme(Self.one), try readme(Self.three + "alarms: {email: ops@example.com}\n"))
+    for host in ["`monitoring.", "`cloudformation.us-east-1.amazonaws.com`", "`pkg-containers.githubusercontent.com`"] {
+      #expect(more.contains(host) && !plain.contains(host), "\(host)")
     }
+    #expect(plain.contains("`auth.docker.io`") && plain.contains("`github.com`"))
   }
 
   @Test func `clients are given one listener, which is not the inter-broker one`() throws {
@@ -48,7 +56,6 @@ import Testing
   @Test func `a secured cluster without users has a README too`() throws {
     let text = try readme(Self.three + "security: {users: {}}\n")
     #expect(text.contains(" `security.users` in the profile is empty, so no application can connect yet."))
-    #expect(text.contains("\n    ./output/shop/cluster.sh shell 1 sudo kafka-node users --remove\n"))
   }
 
   @Test func `the paste steps list all tags`() throws {
@@ -69,7 +76,7 @@ import Testing
     )
     #expect(
       steps(in: text) == [
-        "Network", "Hosted zone", "Security group", "IAM", "Data volumes", "Launch template", "Auto Scaling group",
+        "Variables", "Network", "Hosted zone", "Security group", "IAM", "Data volumes", "Paste", "Auto Scaling group",
         "Check",
         "Profile",
       ]
@@ -84,19 +91,11 @@ import Testing
     )
   }
 
-  @Test func `the README says what delete keeps`() throws {
-    let text = try readme(Self.three + "security: {}\nbackup: {days: 7}\n")
-    #expect(
-      text.contains("delete --and-data` | a final snapshot of each data volume, which never expires, and the CA |")
-    )
-    #expect(text.contains("All three keep the daily snapshots"))
-  }
-
   @Test func `the steps for plain instances include DNS, and warn that a replacement starts empty`() throws {
     let text = try readme(Self.three + "delivery: [launch-template]\n")
     #expect(
       steps(in: text) == [
-        "Network", "Hosted zone", "Security group", "IAM", "Launch templates", "Instances", "DNS records", "Check",
+        "Variables", "Network", "Hosted zone", "Security group", "IAM", "Paste", "Instances", "DNS records", "Check",
         "Profile",
       ]
     )
@@ -123,17 +122,6 @@ import Testing
   @Test func `a listener that advertises the private IP address needs no host name`() throws {
     let text = try readme(Self.one + "listeners: [{name: PLAINTEXT, port: 9092, advertise: local-ipv4}]\n")
     #expect(text.contains("connect to the private IP address of any broker, on port 9092"))
-  }
-
-  @Test func `the README shows how to create a topic`() throws {
-    #expect(try readme(Self.one).contains(" shell 1 sudo kafka-node tool kafka-topics --create --topic "))
-  }
-
-  @Test func `the README shows how to remove ACLs and change a leaked password`() throws {
-    let text = try readme(Self.three + "security: {}\n")
-    #expect(text.contains("\n    ./output/shop/cluster.sh shell 1 sudo kafka-node users --remove\n"))
-    #expect(text.contains("\n    ./output/shop/cluster.sh shell 1 sudo kafka-node users --password client\n"))
-    #expect(!(try readme(Self.three + "security: {mechanism: certificates}\n")).contains("--password"))
   }
 
   @Test func `clients of Schema Registry get a certificate`() throws {

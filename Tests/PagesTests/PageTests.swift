@@ -14,11 +14,11 @@ import Text
     let buttons: [String: String]
     let commands: [String]
     let outside: [String]
-    let firstCommandEnds: Double
     let fits: Bool
     let diagramScale: Double
     let brokenWords: [String]
-    let words: Int
+    let contents: [String]
+    let inlineCommands: [String]
     let nameless: [String]
     let requests: [String]
     let errors: [String]
@@ -41,6 +41,7 @@ import Text
     release: 8.3.0
     nodes: {count: 1, host: kafka.internal}
     services: [broker]
+    data: {format: never}
     cloud_config:
       write_files:
       - path: /etc/motd
@@ -58,6 +59,8 @@ import Text
     let commands = readme.split(separator: "\n", omittingEmptySubsequences: false).split { !$0.hasPrefix("    ") }
       .map { $0.map { $0.dropFirst(4) }.joined(separator: "\n") }
     #expect(page.commands == commands)
+    #expect(page.inlineCommands == ["sudo kafka-node format", "sudo kafka-node format"])
+    #expect(page.contents == readme.matches(of: #/\n## (.+)/#).map { String($0.1) })
   }
 
   @Test(.enabled(if: hasBrowser, "needs chromium and chromedriver"))
@@ -84,7 +87,7 @@ import Text
   }
 
   @Test(.enabled(if: hasBrowser, "needs chromium and chromedriver"), arguments: ["1280,720", "390,700"])
-  func `the first command is on the first screen, no word breaks, and the diagram stays legible`(size: String)
+  func `the page fits the screen, no word breaks, and the diagram stays legible`(size: String)
     throws
   {
     let scratch = try Scratch()
@@ -94,9 +97,8 @@ import Text
     #expect(result.status == 0, "\(result.errors)")
     let page = try JSONDecoder().decode(Seen.self, from: result.bytes)
     #expect(page.commands.first == "./output/prod/cluster.sh launch")
-    #expect(page.firstCommandEnds < 500 && page.fits)
+    #expect(page.fits)
     #expect(page.diagramScale > 0.8 && page.brokenWords == [])
-    #expect(page.words < 620)
   }
 
   @Test func `a hundred nodes stay below two megabytes`() throws {

@@ -52,7 +52,6 @@ try:
             time.sleep(0.02)
         return run("const done = arguments[0]; navigator.clipboard.readText().then(done)", kind="async")
 
-    result["firstCommandEnds"] = run("return document.querySelector('pre').getBoundingClientRect().bottom")
     result["fits"] = run("return document.documentElement.scrollWidth <= innerWidth && innerWidth == arguments[0]", width)
     result["diagramScale"] = run("const svg = document.querySelector('svg'); return svg.clientWidth / svg.viewBox.baseVal.width")
     result["brokenWords"] = run(r"""
@@ -63,7 +62,7 @@ try:
             range.setEnd(code.firstChild, word.index + word[0].length);
             return new Set([...range.getClientRects()].filter(box => box.width).map(box => box.top)).size > 1;
           }).map(word => word[0]))""")
-    result["words"] = run("return document.querySelector('main').innerText.split(/\\s+/).length")
+    result["contents"] = run("return [...document.querySelectorAll('nav a')].map(link => document.querySelector(link.hash + ' h2').textContent)")
     # Buttons in collapsed sections can only be pressed once those are open.
     run("for (const fold of document.querySelectorAll('details')) fold.open = true")
     for button in run("return [...document.querySelectorAll('button[data-file]')]"):
@@ -72,6 +71,7 @@ try:
         notice = run("return window.lastNotice")
         result["buttons"][name] = "same" if text.encode() == (directory / name).read_bytes() and notice == f"Copied {name}" else text[:200]
     result["commands"] = [press(button) for button in run("return [...document.querySelectorAll('button[data-command]')]")]
+    result["inlineCommands"] = [press(button) for button in run("return [...document.querySelectorAll('button[data-inline]')]")]
     # Text that overflows the diagram, and controls without an accessible name.
     result["outside"] = run("""
         const box = document.querySelector('svg').getBoundingClientRect();

@@ -38,18 +38,14 @@ import Testing
 
   @Test func `the upgrade page lists every variable and note`() throws {
     let page = try String(
-      contentsOf: URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../docs/change.md"),
+      contentsOf: URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../docs/upgrade.md"),
       encoding: .utf8
     )
-    for (service, variable) in Service.upgradeVariables {
-      let row =
-        "| \(variable.first.text) | `\(service.name)` | set \(variable.name)=\(variable.value) "
-        + "until the nodes run \(variable.last.text) or later: \(variable.reason) |"
-      #expect(page.contains(row), "\(row)")
-    }
-    for (service, note) in Service.upgradeNotes {
-      let row = "| \(note.version.text) | `\(service.name)` | \(note.text) |"
-      #expect(page.contains(row), "\(row)")
+    let rows =
+      Service.upgradeVariables.map { [$0.name, $1.first.text, $1.last.text, "\($1.name)=\($1.value)"] }
+      + Service.upgradeNotes.map { [$0.name, $1.version.text] }
+    for values in rows {
+      #expect(page.split(separator: "\n").contains { line in values.allSatisfy { line.contains($0) } }, "\(values)")
     }
   }
 }

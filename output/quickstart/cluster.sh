@@ -1462,7 +1462,12 @@ plan_risks() {
 # Whoever rendered over the deployed files has seen the change in render's warnings. Other files may undo a change that nobody here has seen.
 plan_older_files() {
   if [ ! -e "$scratch/plan/risky" ] || are_files_current; then return; fi
-  plan_step "These files are not based on what is deployed, so they may undo somebody else's change. Did you run git pull?"
+  if are_files_known_to_be_old; then
+    plan_step "These files are not based on what is deployed, so they may undo somebody else's change. Did you run git pull?"
+  else
+    plan_step "These files do not record what they were rendered over, so they may undo somebody else's change."
+    if [ ! -t 0 ]; then return; fi
+  fi
   plan_question "The plan can lose data or widen access. Apply it from these files?"
 }
 
@@ -1471,11 +1476,7 @@ was_rendered_here() { [[ " $EARLIER_USER_DATA " = *" $1 "* ]]; }
 
 are_files_current() {
   local broker=${BROKERS%% *} hash
-  is_user_data_descended "$broker" || return
-  if [ "${deployed_template-}" ]; then
-    hash=$(hash_text <<< "$deployed_template")
-    [ "$hash" = "$(hash_text < cloudformation.yaml)" ] || was_rendered_here "$hash" || return
-  fi
+  is_user_data_descended "$broker" && is_template_descended || return
   # plan_compose_changes has saved the file that runs, which somebody may have installed by hand.
   if [ -s "$scratch/compose-$broker" ]; then
     hash=$(hash_text < "$scratch/compose-$broker")
@@ -1483,20 +1484,46 @@ are_files_current() {
   fi
 }
 
+# For files that are not current. Those of a job that renders into an empty directory have no history, and no launched-in either.
+are_files_known_to_be_old() {
+  if [ "$EARLIER_USER_DATA" ] && ! was_rendered_here unrecorded; then return; fi
+  grep -qs ^up launched-in || return
+  if [ -z "$EARLIER_USER_DATA" ] && ! is_template_descended; then return; fi
+  ! is_user_data_descended "${BROKERS%% *}" && was_ever_deployed "${BROKERS%% *}"
+}
+
+is_template_descended() {
+  local hash
+  if [ -z "${deployed_template-}" ]; then return; fi
+  hash=$(hash_template <<< "$deployed_template")
+  [ "$hash" = "$(hash_template < cloudformation.yaml)" ] || was_rendered_here "$hash"
+}
+
+# GetTemplate returns ? for each character outside ASCII (aws-cloudformation/cloudformation-coverage-roadmap#814).
+hash_template() { LC_ALL=C tr -d '\200-\277' | LC_ALL=C tr '\300-\377' '[?*]' | hash_text; }
+
 # is_user_data_descended BROKER: whether its launch template has the rendered user-data, or user-data that this was rendered over.
 is_user_data_descended() {
-  local template version own deployed versions data
+  local own deployed
   own=$(hash_user_data < "$(node "$1" directory)/user-data.yaml")
   deployed=$(deployed_user_data "$1" | hash_user_data) || exit
   if [ "$deployed" = "$own" ]; then return; fi
   was_rendered_here "$deployed" || return
-  if was_rendered_here "$own"; then return; fi
   # The files look like the next step. But if an earlier version has them, somebody has deployed them and gone back since.
-  read -r template version <<< "$(next_template "$1")"
-  versions=$(describe_template "$template" '' 'LaunchTemplateData.[UserData]') || exit
+  was_rendered_here "$own" || ! was_ever_deployed "$1"
+}
+
+# was_ever_deployed BROKER: whether any version of its launch template has the rendered user-data.
+was_ever_deployed() {
+  local own row versions data
+  own=$(hash_user_data < "$(node "$1" directory)/user-data.yaml")
+  row=$(next_template "$1") || exit
+  [ "$row" ] || return
+  versions=$(describe_template "${row%%[[:space:]]*}" '' 'LaunchTemplateData.[UserData]') || exit
   for data in $versions; do
-    [ "$(decode_user_data <<< "$data" | hash_user_data)" != "$own" ] || return
+    if [ "$(decode_user_data <<< "$data" | hash_user_data)" = "$own" ]; then return; fi
   done
+  return 1
 }
 
 # deployed_user_data BROKER: prints what its next instance would get, or nothing if it has no launch template.
@@ -2338,6 +2365,7 @@ plan_deploy() {
   plan_volumes
   plan_groups
   plan_backup
+  if [[ $ALARMS && -z $INSTANCES ]]; then plan_step "The alarms are not part of this plan. Deploy them afterwards, as README.md shows."; fi
 }
 
 plan_restore_deploy() { plan_launch_resources; }
@@ -2372,6 +2400,7 @@ plan_destroy() {
   for template in $templates; do plan_action delete "$template" "Delete the launch template $template."; done
   plan_role_removal
   plan_backup_removal
+  if [ "$ALARMS" ]; then plan_step "The alarms stay, and will fire. Delete their stack, as README.md shows."; fi
 }
 
 # destroy INSTANCES
@@ -2571,7 +2600,7 @@ try_security_group_deletion() {
 
 # ==> roles.sh <==
 # Creates and deletes IAM roles.
-# Sets `partition`.
+# Sets `partition` and `has_new_role`.
 plan_roles() {
   local policy role deployed
   if [ -z "$ROLE_POLICIES" ]; then return; fi
@@ -2586,6 +2615,7 @@ plan_roles() {
       plan_policy_risks "$deployed"
     else
       plan_step "Create the IAM role and instance profile $role, with the policy $policy."
+      has_new_role=yes
     fi
     plan_boundary "$role"
     if [ "$POLICIES" ]; then plan_step "Attach to the IAM role $role: $POLICIES"; fi
@@ -2631,7 +2661,7 @@ make_roles() {
     ignore_error LimitExceeded aws iam add-role-to-instance-profile --instance-profile-name "$role" --role-name "$role"
   done
   # Wait for new roles to become visible to EC2.
-  if [ -z "$INSTANCES" ]; then sleep 15; fi
+  if [[ -z $INSTANCES || ${has_new_role-} ]]; then sleep 15; fi
 }
 
 print_policy() { sed "s/:\*:ACCOUNT:/:$REGION:ACCOUNT:/; s/:ACCOUNT:/:$ACCOUNT:/; s/arn:aws:/arn:$partition:/" "$1"; }
@@ -2785,6 +2815,9 @@ plan_groups() {
     current=$(describe_group "$group" '[MinSize, MaxSize, DesiredCapacity, VPCZoneIdentifier]')
     current=$(list_changes "$(group_settings $current)" "$(group_settings "$size" "$size" "$size" "$subnets")")
     if [ "$current" ]; then plan_step "Update the Auto Scaling group $group: $current."; fi
+    current=$(describe_group "$group" '[InstanceMaintenancePolicy.MinHealthyPercentage, InstanceMaintenancePolicy.MaxHealthyPercentage]')
+    [ "${current/$'\t'/,}" = "$(maintenance_policy "$group" | tr -dc 0-9,)" ] ||
+      plan_step "Give the Auto Scaling group $group an instance maintenance policy that terminates before it launches."
     plan_rebalancing "$group"
     own_groups="$own_groups $group"
   done < <(grep . <<< "$SCALING_GROUPS")
@@ -2799,10 +2832,23 @@ make_groups() {
       aws autoscaling update-auto-scaling-group --auto-scaling-group-name "$group" --min-size "$size" --max-size "$size" \
         --desired-capacity "$size" --vpc-zone-identifier "$subnets"
     else
-      aws autoscaling create-auto-scaling-group --cli-input-json "file://autoscaling/$group.json"
+      sed '/"InstanceMaintenancePolicy"/,/}/d' "autoscaling/$group.json" > "$scratch/$group.json"
+      aws autoscaling create-auto-scaling-group --cli-input-json "file://$scratch/$group.json"
     fi
+    set_maintenance_policy "$group"
     suspend_rebalancing "$group"
   done < <(grep . <<< "$SCALING_GROUPS")
+}
+
+maintenance_policy() { echo "{$(grep HealthyPercentage "autoscaling/$1.json")}"; }
+
+# This is a call of its own, because an AWS CLI from before November 2023, such as Debian 12's, rejects the option.
+set_maintenance_policy() {
+  local error
+  error=$(aws autoscaling update-auto-scaling-group --auto-scaling-group-name "$1" \
+    --instance-maintenance-policy "$(maintenance_policy "$1")" 2>&1) && return
+  [[ $error = *'Unknown options'* ]] || fail "$(grep . <<< "$error")"
+  log "Warning: this AWS CLI is too old to set the instance maintenance policy of $1. Update it, and run $self launch again."
 }
 
 plan_group_removal() {
@@ -4699,7 +4745,7 @@ rollback_advice() {
   fi
   local undo='revert the profile'
   if [[ $STAGE_NAME = upgrade-release && $REQUIRES = *metadata:kraft* ]] && ! is_stage 'done'; then
-    echo "The roll stopped at broker $1; check $self status. Fix that broker and run $self roll again, or see \"Abandon an upgrade\" in docs/change.md."
+    echo "The roll stopped at broker $1; check $self status. Fix that broker and run $self roll again, or see \"Abandon an upgrade\" in docs/upgrade.md."
     return
   fi
   if [ "$new_image" ]; then undo="set instance.image to $(instances image "broker=$1" | first) in the profile"; fi
@@ -4751,7 +4797,7 @@ check_same_quorum() {
   if is_changing_quorum; then return; fi
   [ "$(sed 1,2d <<< "$2" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
     fail "roll cannot change the ZooKeeper servers or KRaft voters that broker $1 uses. Follow the steps that render printed" \
-      "(docs/change.md)."
+      "(docs/upgrade.md)."
 }
 
 # Prints the quorum settings without ports, which `security` changes. A sole voter may change its host name, because no other voter uses it.

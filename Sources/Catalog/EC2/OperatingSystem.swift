@@ -63,6 +63,19 @@ package enum OperatingSystem: Sendable, Hashable, CaseIterable, RawRepresentable
     }
   }
 
+  /// The hosts of the package repositories that the AMIs are configured with.
+  ///
+  /// Sources: amazonlinux/amazon-linux-2023#535; `package_mirrors` in cloud-init's cloud.cfg; debian-cloud-images. Ubuntu's AWS CLI is a snap.
+  package func packageHosts(in region: String) -> [String] {
+    switch self {
+    case .amazonLinux2023:
+      ["al2023-repos-\(region)-de612dc2.s3.dualstack.\(region).amazonaws.com", "cdn.amazonlinux.com"]
+    case .amazonLinux2: ["amazonlinux-2-repos-\(region).s3.dualstack.\(region).amazonaws.com"]
+    case .ubuntu24_04, .ubuntu22_04, .laterUbuntu: ["*.ubuntu.com", "api.snapcraft.io", "*.snapcraftcontent.com"]
+    case .debian13, .debian12: ["cdn-aws.deb.debian.org", "deb.debian.org"]
+    }
+  }
+
   /// The default SSH user (Amazon EC2 user guide, "Manage system users").
   package var user: String {
     switch self {

@@ -23,7 +23,9 @@ extension ChangePlan {
         id,
         "\(directory), \(group.nodeDescription): \(group.message)",
         at: nil,
-        help: group.help(directory, cluster)
+        help: group.help(directory, cluster).map { help in
+          manualSteps.map { "\(help). Without cluster.sh, \($0)" } ?? help
+        }
       )
     }
     if topics.isEmpty { return }
@@ -53,8 +55,13 @@ extension ChangePlan {
     let steps = steps.enumerated().map { index, step in
       "  \(styled(isOne ? "next:" : "\(Self.stepLabel)\(index + 1):", color ? .note : nil)) \(step)\n"
     }
+    let byHand: [String] = manualSteps.map { ["  \(styled("without cluster.sh:", color ? .note : nil)) \($0)\n"] } ?? []
     return (hasHeading ? "\(styled(directory, color ? .heading : nil))\n" : "")
-      + [nodes, topics, prerequisites, steps].joined().joined()
+      + [nodes, topics, prerequisites, steps, byHand].joined().joined()
+  }
+
+  private var manualSteps: String? {
+    procedures.isEmpty ? nil : "follow \(procedures.map(\.reference).joined(separator: ", then "))"
   }
 
   /// The plan as JSON: each node's action, and the steps.

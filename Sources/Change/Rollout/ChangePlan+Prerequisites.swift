@@ -46,7 +46,7 @@ extension ChangePlan {
       groups.contains(where: { $0.action == .replacement })
     else { return nil }
     return
-      "be ready to update your clients: the bootstrap address changes with the instance, and `cluster.sh roll` prints the new one"
+      "if you use `cluster.sh roll`, be ready to update your clients: the bootstrap address changes with the instance, and it prints the new one"
   }
 
   private static func ownRecords(_ groups: [Group], _ cluster: Cluster) -> String? {

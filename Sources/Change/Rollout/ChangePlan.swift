@@ -78,6 +78,8 @@ package struct ChangePlan: Sendable {
   package let steps: [String]
   /// What the user must see to before the steps, in resources that `cluster.sh` doesn't manage.
   let prerequisites: [String]
+  /// The procedures that replace `cluster.sh` in the steps, in order; empty unless the cluster is pasted and they suffice.
+  let procedures: [Procedure]
   let cluster: Cluster
   /// Whether the change was rejected as destructive, in which case there are no steps.
   package let isRejected: Bool
@@ -178,13 +180,16 @@ package struct ChangePlan: Sendable {
         && (stage?.change.altersQuorum == true || !order.topics.isEmpty
           || groups.contains { [.users, .restart, .replacement].contains($0.action) })
     prerequisites = isNew ? [] : Self.prerequisites(of: groups, files, in: directory, cluster)
-    steps =
-      isRejected
-      ? []
-      : Self.merging(
-        repeatedCommandsIn: order.preparations + (isNew || rolls ? [] : Self.deliverySteps(changes, directory, cluster))
-          + ofNodes + order.ends + (order.topics.isEmpty ? [] : [Self.applyingTopics(in: directory)])
-      )
+    procedures = isNew ? [] : Self.procedures(for: groups, changedPaths: Array(changes.keys), order, cluster)
+    var all: [String] =
+      order.preparations + (isNew || rolls ? [] : Self.deliverySteps(changes, directory, cluster)) + ofNodes
+    all += order.ends + (order.topics.isEmpty ? [] : [Self.applyingTopics(in: directory)])
+    if !isNew, changes[AlarmStack.path] != nil, !cluster.launchMethod.tracksResources,
+      let stack: AlarmStack = cluster.alarmStack
+    {
+      all.append("deploy the alarms: \(stack.deployCommand(in: directory))")
+    }
+    steps = isRejected ? [] : Self.merging(repeatedCommandsIn: all.filter { !rolls || order.partsOfRoll[$0] == nil })
   }
 
   /// Merges consecutive steps that run the same command.

@@ -18,6 +18,8 @@ package struct RolloutPlan: Sendable {
   package internal(set) var route: UpgradeRoute?
   /// See `RolloutSteps.abandonsUpgrade`.
   package private(set) var abandonsUpgrade: Bool = false
+  /// See `RolloutSteps.partsOfRoll`.
+  var partsOfRoll: [String: Procedure] = [:]
   /// The brokers that move to another zone.
   var relocatedBrokers: [Int] = []
   /// Whether the plan must mention `stage`.
@@ -35,6 +37,7 @@ package struct RolloutPlan: Sendable {
     steps = rollout.steps
     brokers = rollout.brokers
     ends = rollout.ends
+    partsOfRoll = rollout.partsOfRoll
     topics = rollout.topics
     relocatedBrokers = rollout.relocatedBrokers
     abandonsUpgrade = rollout.abandonsUpgrade

@@ -16,6 +16,8 @@ struct RolloutSteps {
   private(set) var brokers: Set<Int>?
   /// Steps to take after every node is updated.
   var ends: [String] = []
+  /// The preparations and ends that `roll` does itself, with the procedure that does each by hand.
+  private(set) var partsOfRoll: [String: Procedure] = [:]
   /// The topics that are new or changed.
   var topics: [(name: String, changes: [String])] = []
   /// The brokers that move to another zone.
@@ -40,6 +42,13 @@ struct RolloutSteps {
     self.steps += steps
   }
 
+  /// Adds a step that a plan with `roll` leaves out.
+  mutating func addUnlessRolling(_ step: String, to list: WritableKeyPath<Self, [String]>, byHand procedure: Procedure)
+  {
+    self[keyPath: list].append(step)
+    partsOfRoll[step] = procedure
+  }
+
   mutating func addOrderedChange(_ what: String) { orderedChanges.append(what) }
 
   mutating func add(_ other: RolloutSteps) {
@@ -48,6 +57,7 @@ struct RolloutSteps {
     if !other.steps.isEmpty { brokers = other.brokers }
     steps += other.steps
     ends += other.ends
+    partsOfRoll.merge(other.partsOfRoll) { first, _ in first }
     topics += other.topics
     relocatedBrokers += other.relocatedBrokers
     abandonsUpgrade = abandonsUpgrade || other.abandonsUpgrade

@@ -28,7 +28,7 @@ enum ChangeRules {
       [
         DeliveryMethodRule(), ClaimRule(), InstanceProfileRule(), ManagedPolicyRule(), VPCRule(),
         SecurityGroupChangeRule(), GroupSizeRule(),
-        ZoneRule(), DataVolumeRule(), IngressChangeRule(),
+        ZoneRule(), DataVolumeRule(), IngressChangeRule(), RemovedAlarmRule(),
       ]
     ),
   ]

@@ -101,7 +101,7 @@ extension Cluster {
     let warning: String =
       alarmReceiver != nil
       ? "; `alarms` warns before they fill up"
-      : tracksResources ? "; set `alarms` for a warning before they fill up" : ""
+      : "; set `alarms` for a warning before they fill up"
     guard case .seconds(let seconds) = retention, let dailyVolume else {
       return "hold \(capacity) GiB of records, which never expire by default\(warning)"
     }

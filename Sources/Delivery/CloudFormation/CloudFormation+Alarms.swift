@@ -1,14 +1,23 @@
 import Catalog
-import Cluster
+package import Cluster
 import Text
-import YAML
+package import YAML
 
 extension CloudFormation {
+  /// A template with only the alarms, for a cluster that has no stack or module.
+  package static func alarmTemplate(of cluster: Cluster) -> YAMLNode {
+    var resources: Mapping = Mapping()
+    addAlarms(of: cluster, in: nil, to: &resources)
+    return [
+      "AWSTemplateFormatVersion": "2010-09-09", "Description": .string("Alarms of the Kafka cluster \(cluster.name)"),
+      "Resources": YAMLNode(.mapping(resources)).laidOut(from: 3),
+    ]
+  }
+
   /// Adds the CloudWatch alarms and their SNS topic.
   ///
-  /// CloudFormation creates each alarm only after the brokers that it watches are up.
-  static func addAlarms(of stack: Stack, to resources: inout Mapping) {
-    let cluster = stack.cluster
+  /// In the cluster's own stack, CloudFormation creates each alarm only after the brokers that it watches are up.
+  static func addAlarms(of cluster: Cluster, in stack: Stack?, to resources: inout Mapping) {
     guard let receiver = cluster.alarmReceiver else { return }
     let topic: YAMLNode
     switch receiver {
@@ -32,12 +41,13 @@ extension CloudFormation {
       for (name, value) in alarm.condition { properties[name] = value }
       properties["AlarmActions"] = [topic]
       properties["OKActions"] = [topic]
-      let groups = stack.groups(before: alarm).map { YAMLNode.string("\(key($0.nodeGroup))Group") }
+      var resource: Mapping = ["Type": "AWS::CloudWatch::Alarm"]
+      resource["DependsOn"] = stack.map { stack in
+        YAMLNode(.sequence(stack.groups(before: alarm).map { .string("\(key($0.nodeGroup))Group") }))
+      }
+      resource["Properties"] = YAMLNode(.mapping(properties))
       let words = alarm.name.bytewise.split(separator: "-").map { $0.prefix(1).uppercased() + $0.dropFirst() }
-      resources["Alarm\(words.joined())"] = [
-        "Type": "AWS::CloudWatch::Alarm", "DependsOn": YAMLNode(.sequence(groups)),
-        "Properties": YAMLNode(.mapping(properties)),
-      ]
+      resources["Alarm\(words.joined())"] = YAMLNode(.mapping(resource))
     }
   }
 }

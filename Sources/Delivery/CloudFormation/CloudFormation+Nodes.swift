@@ -159,6 +159,7 @@ extension CloudFormation {
     ]
     properties["HealthCheckType"] = .string(AutoScalingGroup.healthCheck)
     properties["HealthCheckGracePeriod"] = .integer(AutoScalingGroup.gracePeriod)
+    properties["InstanceMaintenancePolicy"] = group.maintenancePolicy.specification
     properties["LifecycleHookSpecificationList"] = group.hook.map { [$0.specification] }
     // Keep the zones balanced, so that the AZRebalance process never moves an instance. CloudFormation can't suspend
     // AZRebalance, and cluster.sh suspends it only after the launch.

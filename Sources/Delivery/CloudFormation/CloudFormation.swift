@@ -104,7 +104,7 @@ package enum CloudFormation {
       for volume in group.volumes { add(volume, of: group, in: cluster, to: &resources) }
       add(group, of: cluster, userData, hasCommonPolicy: hasCommonPolicy, to: &resources)
     }
-    addAlarms(of: stack, to: &resources)
+    addAlarms(of: cluster, in: stack, to: &resources)
     keepRoles(stack.carryover.cloudFormationRoles, of: cluster, to: &resources)
     if let alias = cluster.caKeyAlias { addCAKey(alias, of: cluster, to: &resources) }
     if let backup = Backup(of: cluster) { add(backup, to: &resources) }
@@ -257,7 +257,7 @@ extension YAMLNode {
   /// Shortens the CloudFormation template by writing small lists and mappings on one line.
   ///
   /// The outermost `depth` levels keep the block style.
-  fileprivate func laidOut(from depth: Int) -> YAMLNode {
+  func laidOut(from depth: Int) -> YAMLNode {
     if depth == 0, scalar == nil, inFlow.yamlBytes.count <= Self.longestLine { return inFlow }
     let next = max(0, depth - 1)
     return switch content {

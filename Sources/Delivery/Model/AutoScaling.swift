@@ -25,6 +25,7 @@ package enum AutoScaling {
     request["VPCZoneIdentifier"] = .string(subnets.joined(separator: ","))
     request["HealthCheckType"] = .string(AutoScalingGroup.healthCheck)
     request["HealthCheckGracePeriod"] = .integer(AutoScalingGroup.gracePeriod)
+    request["InstanceMaintenancePolicy"] = group.maintenancePolicy.specification
     request["AvailabilityZoneDistribution"] = group.distribution.map { ["CapacityDistributionStrategy": .string($0)] }
     request["LifecycleHookSpecificationList"] = group.hook.map { [$0.specification] }
     request["Tags"] = [Tag.cluster(cluster).ofGroup]

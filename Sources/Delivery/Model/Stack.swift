@@ -75,6 +75,7 @@ package struct AutoScalingGroup: Sendable {
   var nodeGroup: NodeGroup { template.nodeGroup }
   var name: String { nodeGroup.name }
   var size: Int { nodeGroup.nodes.count }
+  var maintenancePolicy: MaintenancePolicy { MaintenancePolicy(groupSize: size) }
   /// The data volumes that are listed by id in an instance tag.
   ///
   /// A node uses the ids to distinguish these volumes from older volumes that have the same tags.

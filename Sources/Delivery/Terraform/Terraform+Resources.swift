@@ -255,6 +255,10 @@ extension Terraform {
     ]
     arguments["health_check_type"] = .string(AutoScalingGroup.healthCheck)
     arguments["health_check_grace_period"] = .integer(AutoScalingGroup.gracePeriod)
+    arguments["instance_maintenance_policy"] = [
+      "min_healthy_percentage": .integer(group.maintenancePolicy.minHealthyPercentage),
+      "max_healthy_percentage": .integer(group.maintenancePolicy.maxHealthyPercentage),
+    ]
     arguments["suspended_processes"] = [.string(AutoScalingGroup.suspendedProcess)]
     // Make Terraform wait until the instance is in service, which means that its broker is in sync. Don't wait in two cases:
     // - There are nine or more groups. Terraform creates only ten resources at a time, so the waiting groups would block it.

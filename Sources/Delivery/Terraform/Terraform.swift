@@ -175,9 +175,9 @@ package struct Terraform: Sendable {
       "required_providers": [
         "aws": [
           "source": "hashicorp/aws",
-          // `ignore_failed_scaling_activities` needs provider version 5.12, and `availability_zone_distribution` needs
+          // `instance_maintenance_policy` needs provider version 5.26, and `availability_zone_distribution` needs
           // 5.82.1 (the provider's CHANGELOG.md).
-          "version": hasDistribution ? "~> 5.83" : "~> 5.12",
+          "version": hasDistribution ? "~> 5.83" : "~> 5.26",
         ]
       ],
     ]

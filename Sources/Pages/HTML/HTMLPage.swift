@@ -68,14 +68,15 @@ package struct HTMLPage {
   private static let policy = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'"
 
   private var body: Element {
-    let sections = ReadmePage(readme).sections.enumerated().map { index, section in
-      var content = section.content
-      // The page opens with what to copy, and then the diagram. A stack or a module has only its launch command to copy.
-      if index == 0 && !userDataFiles.isEmpty {
-        content.insert(contentsOf: [files, picture], at: min(1, content.count))
-      }
-      if index == 1 && userDataFiles.isEmpty { content.append(picture) }
-      return Element(.section, [], [Element(index == 0 ? .h1 : .h2, [], section.title)] + content)
+    let page: ReadmePage = ReadmePage(readme, diagram: picture, userData: files)
+    let links: [Element] = page.sections.dropFirst().map {
+      Element(.li, [], [Element(.a, [("href", "#\($0.id)")], $0.title)])
+    }
+    let contents: Element = Element(.nav, [("aria-label", "Contents")], [Element(.ul, [], links)])
+    let sections: [Element] = page.sections.enumerated().map { index, section in
+      let heading: [Element] =
+        index == 0 ? [Element(.h1, [], section.title), contents] : [Element(.h2, [], section.title)]
+      return Element(.section, index == 0 ? [] : [("id", section.id)], heading + section.content)
     }
     return Element(
       .body,
@@ -137,6 +138,9 @@ package struct HTMLPage {
     for (const button of document.querySelectorAll('button[data-command]')) {
       button.onclick = () => copy(button.nextElementSibling.textContent.trimEnd(), 'the command');
     }
+    for (const button of document.querySelectorAll('button[data-inline]')) {
+      button.onclick = () => copy(button.previousElementSibling.textContent, 'the command');
+    }
 
     """
 
@@ -147,6 +151,13 @@ package struct HTMLPage {
     .picture { overflow-x: auto }
     .picture svg { height: auto }
     @media (min-width: 50rem) { .picture svg { max-width: 100% } }
+    nav ul { display: flex; flex-wrap: wrap; gap: 0 1.2rem; list-style: none; padding: 0 }
+    @media (min-width: 76rem) {
+      body { padding-left: 13rem }
+      nav { position: fixed; top: 1.6rem; margin-left: -12rem; width: 11rem }
+      nav ul { display: block; line-height: 2 }
+    }
+    button[data-inline] { font-size: 12px; padding: 0 .3rem; margin-left: .3rem }
     details { margin: .5rem 0 }
     summary { cursor: pointer }
     .files { list-style: none; padding: 0; max-height: 14rem; overflow: auto }
@@ -163,11 +174,6 @@ package struct HTMLPage {
     @media (max-width: 40rem) {
       body { margin-top: 0 }
       .command { display: block }
-      section > table :is(tr, td) { display: block; border: 0 }
-      section > table tr:first-child { display: none }
-      section > table td { padding: 0 }
-      section > table td:first-child { font-weight: 600; margin-top: .6rem }
-      section > table td code { white-space: normal }
     }
     """
 }

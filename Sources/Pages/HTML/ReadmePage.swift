@@ -7,14 +7,22 @@ struct ReadmePage {
   struct Section {
     let title: String
     var content: [Element]
+
+    /// The anchor, as GitHub derives it from the heading.
+    var id: String { title.lowercased().bytewise.replacing(" ", with: "-") }
   }
 
   /// One section per heading, starting with the document's title.
   private(set) var sections: [Section] = []
 
   private var lines: ArraySlice<Substring>
+  private let diagram: Element?
+  private let userData: Element?
 
-  init(_ markdown: String) {
+  /// `diagram` replaces the README's image, and `userData` follows the table that says what to paste.
+  init(_ markdown: String, diagram: Element? = nil, userData: Element? = nil) {
+    self.diagram = diagram
+    self.userData = userData
     lines = markdown.bytewise.split(separator: "\n", omittingEmptySubsequences: false)[...]
     while let line = lines.popFirst() {
       if line.isEmpty { continue }
@@ -27,10 +35,11 @@ struct ReadmePage {
   }
 
   private mutating func block(from line: Substring) -> Element? {
-    if let title = line.removingPrefix("### ") { return Element(.h3, [], Line.parts(of: title)) }
     if line.bytewise.hasPrefix("    ") { return code(from: line) }
-    // The page has its own diagram.
-    if line.bytewise.hasPrefix("![") { return nil }
+    if line.bytewise.hasPrefix("![") { return diagram }
+    if line.bytewise.hasPrefix("- ") {
+      return Element(.ul, [], rows(from: line, "- ").map { Element(.li, [], Line.parts(of: $0)) })
+    }
     if let title = line.removingPrefix("<details><summary>") {
       return details(String(title.prefix(before: "</summary>")))
     }
@@ -79,13 +88,17 @@ struct ReadmePage {
         cell.bytewise.hasSuffix(" |") ? Substring(cell.utf8.dropLast(2)) : cell
       }
     }
-    return Element(
+    let table: Element = Element(
       .table,
       [],
       rows.enumerated().map { index, row in
         Element(.tr, [], row.map { Element(index == 0 ? .th : .td, [], Line.parts(of: $0)) })
       }
     )
+    guard let userData, rows.last?.first?.bytewise.elementsEqual(ClusterReadme.userDataSetting) == true else {
+      return table
+    }
+    return Element(.div, [], [table, userData])
   }
 
   private mutating func steps(from line: Substring) -> Element {
@@ -110,6 +123,8 @@ struct ReadmePage {
 
 /// Parses inline Markdown: text, code spans, `*emphasis*`, `**strong**` and links.
 private struct Line {
+  private static let commandPrefixes: [String] = ["./", "aws ", "sudo ", "terraform "]
+
   private let bytes: [UInt8]
   private var parts: [Element.Content] = []
   /// The offset of the first byte that is not yet in `parts`.
@@ -165,7 +180,11 @@ private struct Line {
     let inside = start + length..<end
     // A code span with several backticks is padded with one space on each side.
     let isPadded = name == .code && length > 1
-    parts.append(.element(Element(name, [], text(isPadded ? inside.dropFirst().dropLast() : inside))))
+    let content: String = text(isPadded ? inside.dropFirst().dropLast() : inside)
+    parts.append(.element(Element(name, [], content)))
+    if name == .code, Self.commandPrefixes.contains(where: { content.bytewise.hasPrefix($0) }) {
+      parts.append(.element(Element(.button, [("type", "button"), ("data-inline", nil)], "Copy")))
+    }
     consumedCount = min(end + length, bytes.count)
     return consumedCount
   }

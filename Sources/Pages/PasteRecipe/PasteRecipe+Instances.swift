@@ -14,8 +14,8 @@ extension PasteRecipe {
   var role: Step {
     let access =
       cluster.operatingSystem.hasSystemsManagerAgent
-      ? "`cluster.sh` reaches the nodes through Systems Manager."
-      : "This operating system has no Systems Manager agent, so `cluster.sh` reaches the nodes over SSH, "
+      ? "You log in to the nodes through Systems Manager."
+      : "This operating system has no Systems Manager agent, so you log in over SSH, "
         + (cluster.keyName.map { "with the key pair \($0.markdownCode) in your SSH agent." }
           ?? "with a key in your SSH agent. Set `instance.key_name` in the profile first, and render again.")
     let sessions = Self.line(AccessPolicy.sessionsDocument).shellQuoted
@@ -61,7 +61,8 @@ extension PasteRecipe {
     }
     return Step(
       title: "IAM",
-      text: "The section IAM permissions lists what the nodes may do. \(access)",
+      text:
+        "This creates the nodes' \(cluster.nodeGroups.count == 1 ? "role" : "roles"), whose permissions are listed under Review. \(access)",
       commands: commands + [Self.waitForIAM]
     )
   }
@@ -101,35 +102,13 @@ extension PasteRecipe {
     return String(decoding: bytes.dropLast(), as: UTF8.self)
   }
 
-  /// The tags that all data volumes have.
-  var volumeTags: [Tag] {
-    Tag.all(name: "", cluster).filter { $0.key != Tag.nameKey }
-      + (cluster.backupDays == nil ? [] : [.backup(of: cluster)])
-  }
-
   var volumes: Step? {
     guard cluster.claimsVolumes else { return nil }
-    let volume = cluster.data.volume
-    let options = [
-      "--volume-type \(volume.type.value.rawValue)", "--size \(volume.size.value)",
-      volume.iops.map { "--iops \($0.value)" }, volume.throughput.map { "--throughput \($0.value)" },
-      volume.encrypted.value ? "--encrypted" : "--no-encrypted", volume.kmsKey.map { "--kms-key-id \($0.value)" },
-    ].compactMap(\.self).joined(separator: " ")
-    let tags = volumeTags.map { "{Key=\($0.key.shorthandValue),Value=\($0.value.shorthandValue)}" }.joined(
-      separator: ","
-    )
-    let rows = cluster.nodes.map { [String($0.id), $0.zone?.value ?? "", $0.host] }
-    let commands = repeating("create_volume", for: rows) { row in
-      """
-      aws ec2 create-volume --availability-zone \(row[1]) \(options) --query VolumeId \\
-        --tag-specifications "ResourceType=volume,Tags=[$TAGS,{Key=\(Tag.brokerKey),Value=\(row[0])},{Key=\(Tag.nameKey),Value=\(row[2])}]"
-      """
-    }
     return Step(
       title: "Data volumes",
       text:
-        "At boot, a node finds its volume by these tags. Skip this step if the volumes exist, such as after `cluster.sh delete`: a broker with two data volumes doesn't boot.",
-      commands: ["TAGS=\(tags.shellQuoted)"] + commands
+        "At boot, a node finds its volume by its tags. **Run this only once:** a broker with two data volumes doesn't boot.",
+      commands: cluster.nodes.map { "create_volume \($0.id) \($0.zone?.value ?? "") \($0.host)" }
     )
   }
 
@@ -148,12 +127,17 @@ extension PasteRecipe {
           --launch-template-data \(members.isEmpty ? "file://\(file)" : "\"$(sed \"1s/{/{\(members)/\" \(file))\"")
         """
     }
-    let volumes = cluster.claimsVolumes ? "root volume" : "root and data volumes"
     let added = [addsGroup ? "the security group" : nil, cluster.sessionRole.map { _ in "the role" }].compactMap(\.self)
     return Step(
-      title: cluster.nodeGroups.count == 1 ? "Launch template" : "Launch templates",
-      text: "`launch-template.json` has the user-data, AMI, instance type, \(volumes), and tags."
-        + (added.isEmpty ? "" : " `sed` adds \(formattedList(added))."),
+      title: "Paste",
+      text: """
+        In the EC2 console, create \(cluster.nodeGroups.count == 1 ? "a launch template" : "one launch template for each broker") with these \
+        settings, or add them to your own.
+
+        \(ClusterReadme.templateSettings(cluster, encodings))
+
+        Or use the AWS CLI. `launch-template.json` has these settings and the user-data\(added.isEmpty ? "" : ", and `sed` adds \(formattedList(added))").
+        """,
       commands: commands
     )
   }
@@ -172,8 +156,7 @@ extension PasteRecipe {
     }
     let warning =
       " **In an Auto Scaling group, a replacement starts with an empty data volume.** "
-      + "To keep the data, set `data: {claim: true}` and `route53` in the profile. These commands also create empty volumes, "
-      + "and don't reuse those that `cluster.sh delete` has kept."
+      + "To keep the data, set `data: {claim: true}` and `route53` in the profile. These commands always create new data volumes."
     return Step(
       title: cluster.nodes.count == 1 ? "Instance" : "Instances",
       text:
@@ -185,6 +168,7 @@ extension PasteRecipe {
   var groups: Step {
     let first = cluster.nodeGroups[0]
     let spansZones = first.nodes.zones.count > 1
+    let policy: MaintenancePolicy = MaintenancePolicy(groupSize: first.nodes.count)
     let hasFiles = cluster.delivers(.autoscaling)
     let rows = cluster.nodeGroups.map { [$0.name] + (hasFiles ? [] : [subnets(of: $0.nodes).joined(separator: ",")]) }
     let commands = repeating("create_group", for: rows) { row in
@@ -194,6 +178,7 @@ extension PasteRecipe {
         : [
           "--auto-scaling-group-name \(row[0]) --min-size \(first.nodes.count) --max-size \(first.nodes.count)",
           "--launch-template \"LaunchTemplateName=\(row[0]),Version=\\$Latest\" --vpc-zone-identifier \(row[1])",
+          "--instance-maintenance-policy MinHealthyPercentage=\(policy.minHealthyPercentage),MaxHealthyPercentage=\(policy.maxHealthyPercentage)",
           spansZones ? "--availability-zone-distribution CapacityDistributionStrategy=balanced-only" : nil,
           LifecycleHook(of: cluster).map {
             "--lifecycle-hook-specification-list \(Self.line([$0.specification]).shellQuoted)"
@@ -210,8 +195,13 @@ extension PasteRecipe {
       : "**A replacement instance starts with an empty data volume.**"
     return Step(
       title: cluster.nodeGroups.count == 1 ? "Auto Scaling group" : "Auto Scaling groups",
-      text:
-        "\(replacement) Don't add scaling policies, and don't use an instance refresh: it doesn't wait until replicas are in sync.",
+      text: """
+        \(replacement) Don't use an instance refresh: it doesn't wait until replicas are in sync.
+
+        \(ClusterReadme.groupSettings(cluster))
+
+        Or use an AWS CLI from \(spansZones ? "2025" : "2024") or later:
+        """,
       commands: commands
     )
   }
@@ -219,11 +209,18 @@ extension PasteRecipe {
   var backups: Step? {
     guard let backup = Backup(of: cluster), let days = cluster.backupDays else { return nil }
     let tag = Tag.backup(of: cluster)
-    let tagging = """
+    let command: String = "aws ec2 create-tags --tags Key=\(tag.key),Value=\(tag.value) --resources"
+    let tagging: String =
+      cluster.claimsVolumes
+      ? """
+      \(command) $(
+        aws ec2 describe-volumes --filters \(filters) Name=tag-key,Values=\(Tag.brokerKey) --query 'Volumes[].VolumeId' --output text)
+      """
+      : """
       aws ec2 wait instance-running --filters \(filters) \(Self.running)
-      aws ec2 create-tags --tags Key=\(tag.key),Value=\(tag.value) --resources $(
+      \(command) $(
         aws ec2 describe-instances --filters \(filters) \(Self.running) \\
-          --query "Reservations[].Instances[].BlockDeviceMappings[?DeviceName=='\(cluster.data.device)'][].Ebs.VolumeId" --output text)
+          --query "Reservations[].Instances[].BlockDeviceMappings[?DeviceName=='$DEVICE'][].Ebs.VolumeId" --output text)
       """
     // The names are those of backup-policy.sh, which removes the key policy with the cluster.
     let name: String = Backup.cliRoleName(of: cluster)
@@ -247,15 +244,7 @@ extension PasteRecipe {
       title: "Backups",
       text:
         "Data Lifecycle Manager takes a daily snapshot of each data volume, and keeps it for \(duration(seconds: days * 86_400)).",
-      commands: (cluster.claimsVolumes ? [] : [tagging]) + [policy]
+      commands: [tagging, policy]
     )
-  }
-}
-
-extension String {
-  /// The string as a value in the AWS CLI's shorthand syntax (awscli/shorthand.py of github.com/aws/aws-cli).
-  fileprivate var shorthandValue: String {
-    shellQuotedIfNeeded == self
-      ? self : "\"\(bytewise.replacing(#"\"#, with: #"\\"#).bytewise.replacing("\"", with: #"\""#))\""
   }
 }

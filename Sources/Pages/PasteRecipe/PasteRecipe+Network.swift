@@ -22,12 +22,11 @@ extension PasteRecipe {
   }
 
   var network: Step {
-    let region = cluster.region ?? "${AWS_REGION:-${AWS_DEFAULT_REGION:-$(aws configure get region)}}"
     let (place, vpc) = self.vpc
     var seen: Set<String> = []
     let unplaced = cluster.nodes.filter { cluster.subnet(of: $0) == nil && seen.insert(subnet(of: $0)).inserted }
     var text = "The cluster runs in \(place)\(cluster.account.map { " of account \($0)" } ?? "")."
-    var commands = ["export AWS_REGION=\(region)", "export AWS_DEFAULT_REGION=$AWS_REGION AWS_PAGER=", "VPC=\(vpc)"]
+    var commands = ["VPC=\(vpc)"]
     if !unplaced.isEmpty {
       let isPublic = cluster.instanceMetadataPaths.contains { $0.bytewise.hasPrefix("public-") }
       let preferred = "Subnets[?DefaultForAz] || Subnets[?\(isPublic ? "" : "!")MapPublicIpOnLaunch] || Subnets"
@@ -47,7 +46,7 @@ extension PasteRecipe {
       }
       commands.append("echo $VPC \(subnets(of: unplaced).joined(separator: " "))")
     }
-    text += " The subnets need outbound access to \(ClusterReadme.outboundHosts(of: cluster))."
+    text += " The subnets need [outbound access](#outbound-access)."
     return Step(title: "Network", text: text, commands: commands)
   }
 
@@ -111,7 +110,6 @@ extension PasteRecipe {
         (cluster.hasExampleZone ? "**First replace the placeholder** in `route53.zone_id`, and render again. " : "")
         + "Each node updates its DNS record in hosted zone `\(zone)` at boot. If that zone is public, skip the command with `associate-vpc-with-hosted-zone`."
       commands = """
-        ZONE=\(zone)
         \(zones) | grep $ZONE ||
           aws route53 associate-vpc-with-hosted-zone --hosted-zone-id $ZONE \(vpc) --query ChangeInfo.Status
         """
@@ -164,22 +162,10 @@ extension PasteRecipe {
     guard writesRecords else { return Step(title: "DNS records", text: "\(manual) \(advice)") }
     let commands = repeating("update_record", for: cluster.nodes.map { [String($0.id), $0.host] }) { row in
       let own = "--filters \(filters) \(Tag.filter(Tag.brokerKey, [row[0]]))"
-      // An instance that shares its launch template has no broker id tag, so find it by its data volume.
-      let lookup =
-        cluster.hasVolumeIdentity
-        ? """
-        aws ec2 wait volume-in-use \(own)
-        INSTANCE=$(aws ec2 describe-volumes \(own) \\
-          --query 'Volumes[0].Attachments[0].InstanceId' --output text)
-        ADDRESS=$(aws ec2 describe-instances --instance-ids $INSTANCE \\
-        """
-        : """
-        aws ec2 wait instance-running \(own) \(Self.running)
-        ADDRESS=$(aws ec2 describe-instances \(own) \(Self.running) \\
-        """
       return """
-        \(lookup)
-          --query 'Reservations[0].Instances[0].PrivateIpAddress' --output text)
+        aws ec2 wait \(cluster.hasVolumeIdentity ? "volume-in-use \(own)" : "instance-running \(own) \(Self.running)")
+        select_broker \(row[0])
+        ADDRESS=$(aws ec2 describe-instances --instance-ids "$INSTANCE" --query 'Reservations[0].Instances[0].PrivateIpAddress' --output text)
         set_record UPSERT \(row[1]) 60 $ADDRESS
         """
     }

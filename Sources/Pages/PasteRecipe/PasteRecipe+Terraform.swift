@@ -14,6 +14,7 @@ extension PasteRecipe {
     func literal(_ text: String) -> String { text.terraformEscaped.jsonQuoted }
     func file(_ path: String) -> String { "file(\(literal("\(directory)/\(path)")))" }
     let nodeGroup = cluster.nodeGroups[0]
+    let policy: MaintenancePolicy = MaintenancePolicy(groupSize: nodeGroup.nodes.count)
     let role = literal(nodeGroup.instanceProfile ?? "")
     let volume = cluster.data.volume
     let settings = [
@@ -33,7 +34,7 @@ extension PasteRecipe {
 
       """
     return """
-      **Use this instead of the steps IAM, Data volumes, Launch template and Auto Scaling group, not after them.** For a complete module \
+      **Use this instead of the steps IAM, Data volumes, Paste and Auto Scaling group, not after them.** For a complete module \
       instead, use `delivery: [terraform]`.
 
       ```hcl
@@ -93,6 +94,10 @@ extension PasteRecipe {
         vpc_zone_identifier = var.subnets
         suspended_processes = ["\(AutoScalingGroup.suspendedProcess)"]
         availability_zone_distribution { capacity_distribution_strategy = "balanced-only" }
+        instance_maintenance_policy {
+          min_healthy_percentage = \(policy.minHealthyPercentage)
+          max_healthy_percentage = \(policy.maxHealthyPercentage)
+        }
         launch_template {
           id = aws_launch_template.kafka.id
           version = "$Latest"

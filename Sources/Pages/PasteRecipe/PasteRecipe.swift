@@ -1,3 +1,4 @@
+import Bootstrap
 import Catalog
 import Cluster
 import Diagnostics
@@ -13,11 +14,15 @@ struct PasteRecipe {
     let title: String
     let text: String
     var commands: [String] = []
+    /// Markdown after the commands.
+    var result: String = ""
   }
 
   let cluster: Cluster
   /// The path of the output directory.
   let directory: String
+  /// The encoding of each node's user-data.
+  let encodings: [Encoding]
 
   /// The last step of every way to launch without `cluster.sh launch`.
   static let endOfDraft =
@@ -25,22 +30,24 @@ struct PasteRecipe {
     + "From then on, `render` rejects changes that would destroy the cluster."
 
   /// The numbered steps in Markdown.
-  var text: String { Self.text(of: steps) }
+  var text: String {
+    Self.text(of: [
+      Step(title: "Variables", text: variables), network, hostedZone, securityGroup, role, certificateAuthority, bundle,
+      volumes, templates,
+      cluster.isPastedIntoGroups ? groups : instances, records, caFile, backups, check,
+      cluster.launchMethod == .autoscaling ? nil : alarms.map { Step(title: "Alarms", text: $0) },
+      Step(title: "Profile", text: Self.endOfDraft),
+    ])
+  }
 
-  static func text(of steps: [Step]) -> String {
-    steps.enumerated().map { index, step in
-      let code = step.commands.flatMap { $0.bytewise.split(separator: "\n") }.map { "\n    \($0)" }.joined()
-      return "**Step \(index + 1): \(step.title).** \(step.text)\(code.isEmpty ? "" : "\n")\(code)"
+  static func text(of steps: [Step?]) -> String {
+    steps.compactMap(\.self).enumerated().map { index, step in
+      "**Step \(index + 1): \(step.title).** \(step.text)\n\n\(codeBlock(step.commands))\n\n\(step.result)"
     }.joined(separator: "\n\n")
   }
 
-  private var steps: [Step] {
-    let steps: [Step?] = [
-      network, hostedZone, securityGroup, role, certificateAuthority, bundle, volumes, templates,
-      cluster.isPastedIntoGroups ? groups : instances,
-      records, caFile, backups, check, Step(title: "Profile", text: Self.endOfDraft),
-    ]
-    return steps.compactMap(\.self)
+  static func codeBlock(_ commands: [String]) -> String {
+    commands.flatMap { $0.bytewise.split(separator: "\n") }.map { "    \($0)" }.joined(separator: "\n")
   }
 
   private var script: String { "\(directory)/cluster.sh".asShellCommand }
@@ -48,8 +55,8 @@ struct PasteRecipe {
   /// The path of a generated file, as a shell word.
   func path(_ file: String) -> String { "\(directory)/\(file)".shellQuotedIfNeeded }
 
-  /// The AWS CLI's filters for the cluster's resources.
-  var filters: String { Tag.identity(of: cluster).map(\.filter).joined(separator: " ") }
+  /// The AWS CLI's filters for the cluster's resources, from `variables`.
+  var filters: String { "\"${FILTERS[@]}\"" }
 
   /// Runs `body` for each row of arguments: directly for one row, otherwise as a shell function.
   ///
@@ -90,12 +97,51 @@ struct PasteRecipe {
   }
 
   private var check: Step {
-    Step(
+    let formatting: String =
+      cluster.data.format == .never ? " Each node waits until you run `sudo kafka-node format` on it." : ""
+    let login: String =
+      cluster.operatingSystem.hasSystemsManagerAgent
+      ? "Then log in to a node. This needs the [Session Manager plugin](\(ClusterReadme.plugin)); in the EC2 console, choose Connect › Session Manager."
+      : "Then log in to this instance with SSH, as `\(cluster.operatingSystem.user)`."
+    return Step(
       title: "Check",
-      text: "The first boot takes up to ten minutes. This prints each broker's state until the cluster is `healthy`."
-        + (cluster.data.format == .never
-          ? " Meanwhile, run `\(script) shell ID sudo kafka-node format` for each broker." : ""),
-      commands: ["until \(script) status; do sleep 30; done"]
+      text: "Wait up to ten minutes for the first boot.\(formatting) \(login)",
+      commands: ["select_broker \(cluster.nodes[0].id)"]
+        + (cluster.operatingSystem.hasSystemsManagerAgent ? ["aws ssm start-session --target $INSTANCE"] : []),
+      result: status
     )
+  }
+
+  var status: String {
+    let ids: String = cluster.nodes.map(\.id).sorted().map(String.init).joined(separator: " ")
+    return """
+      On the node, run:
+
+          sudo kafka-node status
+
+      The cluster is ready when the first line ends with `sees brokers: \(ids)`, and the second is `healthy`. Otherwise see \
+      \(Procedure.troubleshooting.link).
+      """
+  }
+
+  /// How to deploy and test the alarms' own stack; nil if the cluster has none.
+  var alarms: String? {
+    guard let stack: AlarmStack = cluster.alarmStack, let receiver: AlarmReceiver = cluster.alarmReceiver else {
+      return nil
+    }
+    let confirmation: String =
+      if case .email(let address) = receiver {
+        "**Open the link in the email that AWS sends to** \(address.markdownCode), or no alarm reaches you. "
+      } else { "" }
+    return """
+      Once the brokers run, create the alarms from your workstation:
+
+          \(stack.deployCommand(in: directory))
+
+      \(confirmation)This test sends an `ALARM` message, and soon afterwards an `OK`:
+
+          aws cloudwatch set-alarm-state\(cluster.region.map { " --region \($0)" } ?? "") \
+      --alarm-name \(cluster.stackName)-\(Alarm.all(of: cluster)[0].name) --state-value ALARM --state-reason Test
+      """
   }
 }

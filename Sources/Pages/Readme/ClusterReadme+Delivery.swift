@@ -47,6 +47,55 @@ extension ClusterReadme {
       + "\(formattedList(actions)).\(isShared ? shared : "")\(volumes) To use your own role, set `instance.profile` in the profile."
   }
 
+  static func reach(of policy: OperatorPolicy, in cluster: Cluster) -> String {
+    let roles: String =
+      if cluster.instanceProfile != nil {
+        "**It amounts to administrator access** until you limit its statement `PassRole` to your role"
+          + (policy.createsRoles && cluster.permissionsBoundary == nil
+            ? ", and set `instance.permissions_boundary`." : ".")
+      } else if cluster.permissionsBoundary != nil && policy.groupsCanUseAnyRole {
+        "Despite the permissions boundary, its holder can use **any instance profile** through Auto Scaling. CloudFormation or Terraform prevents that."
+      } else if let boundary = cluster.permissionsBoundary {
+        "Through the roles that it creates, its holder can gain all that \(boundary.markdownCode) allows. Before the launch, that policy must exist, and allow what the roles need."
+      } else if policy.createsRoles {
+        "**It amounts to administrator access** unless you set `instance.permissions_boundary`."
+      } else {
+        "If you add a feature that creates roles, it amounts to administrator access unless you set `instance.permissions_boundary`."
+      }
+    let size: String =
+      policy.fitsManagedPolicy ? "" : " It is too large for a managed policy, so add it to a role as an inline policy."
+    let untagged: String =
+      " Because an earlier version rendered this cluster, the statement `Untagged` reaches other teams' resources."
+    return
+      "\(roles)\(policy.allowsUntagged ? untagged : "")\(size)"
+  }
+
+  /// What the policies reach beyond the cluster, for its reviewer.
+  static func exceptions(of policy: OperatorPolicy) -> String {
+    let reach: [String?] = [
+      "read the settings of EC2, Auto Scaling\(policy.has(.dns) ? ", Route 53" : "") and KMS, including the user-data of all launch templates",
+      "list the names of all parameters, and read the output of any Run Command whose ID they know",
+      "launch instances in any VPC, with any security group or AMI",
+      policy.has(.groups) ? "register them with any load balancer" : nil,
+      policy.has(.dns)
+        ? "create a private hosted zone that hides any domain, in any VPC unless `network.vpc` is set" : nil,
+      policy.has(.backup)
+        ? "copy or delete other teams' data through the backup role, which can snapshot any volume and delete any snapshot unless a "
+          + "permissions boundary limits it" : nil,
+      policy.has(.stack) && policy.has(.authorityKey) ? "add an alias to any KMS key, through the stack" : nil,
+      policy.createsRoles
+        ? "let another account assume the cluster's roles, so check their trust policies when an operator leaves" : nil,
+    ]
+    return """
+      `iam/operator.json` runs commands as root on the nodes. It is safest in an account of its own, because its holder can also:
+
+      \(reach.compactMap(\.self).map { "- \($0)" }.joined(separator: "\n"))
+
+      The program's docs/iam.md lists each such action. `iam/developer.json` is for `tunnel`. It lists the region's instances and volumes, \
+      and reaches every TCP port of the nodes, including those without a login.
+      """
+  }
+
   static func terraform(_ cluster: Cluster) -> String {
     let volumes = """
       Terraform never destroys a data volume: `prevent_destroy` rejects any plan that would do so. If you remove a broker from the profile, its volume is \

@@ -8,6 +8,8 @@ import Text
 
 /// How to launch a cluster in the AWS console, or from a launch template that the user already has.
 extension ClusterReadme {
+  static let userDataSetting: String = "Advanced details › User data"
+
   /// The path of each node's user-data file.
   static func userDataPaths(_ cluster: Cluster, _ encodings: [Encoding]) -> [String] {
     zip(cluster.nodes, encodings).map { node, encoding in
@@ -41,8 +43,8 @@ extension ClusterReadme {
     }
   }
 
-  /// The settings of launch-template.json and of the recipe's Auto Scaling groups, as tables.
-  static func ownTemplate(_ cluster: Cluster, _ encodings: [Encoding]) -> String {
+  /// The settings of launch-template.json, as a table.
+  static func templateSettings(_ cluster: Cluster, _ encodings: [Encoding]) -> String {
     let first = cluster.nodeGroups[0]
     let isShared = cluster.nodeGroups.count == 1
     let types = Set(cluster.nodes.map(\.instanceType.value))
@@ -53,10 +55,10 @@ extension ClusterReadme {
     let tags =
       Tag.identity(of: cluster).map { "`\($0.key)` = `\($0.value)`" }
       + (cluster.hasVolumeIdentity ? [] : ["`\(Tag.brokerKey)` = \(broker)"])
-    let template = table(
+    return table(
       "In the launch template",
       [
-        ("Advanced details › User data", userData(cluster, encodings)),
+        ("Name", "`\(first.name)`\(isShared ? "" : " and so on")"),
         ("Template tags", "`\(Tag.clusterKey)` = `\(cluster.name)`"),
         ("AMI", image(of: cluster)),
         ("Instance type", types.count == 1 ? cluster.nodes[0].instanceType.value : "as listed under Nodes"),
@@ -72,38 +74,38 @@ extension ClusterReadme {
         ("Metadata", "IMDSv2 required, hop limit \(cluster.nodeGroups.map(\.metadataHopLimit).max() ?? 1)"),
         // A root volume with the broker id tag would look like a data volume to a node that claims one.
         (cluster.claimsVolumes ? "Tags of instances" : "Tags of instances and volumes", formattedList(tags)),
+        (userDataSetting, userData(cluster, encodings)),
       ]
     )
+  }
+
+  /// The settings of the recipe's Auto Scaling groups, as a table.
+  static func groupSettings(_ cluster: Cluster) -> String {
+    let (first, isShared): (NodeGroup, Bool) = (cluster.nodeGroups[0], cluster.nodeGroups.count == 1)
     let zones = first.nodes.zones
-    let group = table(
+    let policy: MaintenancePolicy = MaintenancePolicy(groupSize: first.nodes.count)
+    return table(
       isShared ? "In the Auto Scaling group" : "In each broker's Auto Scaling group",
       [
+        ("Name", "`\(first.name)`\(isShared ? "" : " and so on")"),
         ("Launch template version", "Latest"),
         ("Subnets", isShared ? "one in each zone: \(formattedList(zones))" : "one in the broker's zone"),
         ("Availability Zone distribution", zones.count > 1 ? "Balanced only" : nil),
+        (
+          "Instance maintenance policy",
+          "Terminate and launch, with a minimum of \(policy.minHealthyPercentage)% and a maximum of \(policy.maxHealthyPercentage)% healthy"
+        ),
         ("Suspended processes", "`\(AutoScalingGroup.suspendedProcess)`"),
         ("Launch lifecycle hook", cluster.hasLifecycleHook ? "`\(LifecycleHook.name)`" : nil),
         ("Health checks", "EC2 only. A load balancer check could terminate a broker that is still starting"),
         ("Turn off", "Spot, scaling policies, warm pools, instance refresh and maximum instance lifetime"),
         (
           "Minimum, desired and maximum capacity",
-          "\(first.nodes.count). Scale an existing group to zero first, and set this last"
+          "\(first.nodes.count). Set this last. An existing group must be empty first"
         ),
       ]
     )
-    return """
-      Use these settings instead of the commands for the launch \(isShared ? "template" : "templates")\
-      \(cluster.isPastedIntoGroups ? " and Auto Scaling" : ""), and follow the other steps. `cluster.sh` updates only the launch \
-      \(isShared ? "template `\(first.name)`" : "templates `\(first.name)` and so on"). If yours has another name, add a version to it after each render. \
-      \(ownCodeAdvice)
-
-      \(template)\(cluster.isPastedIntoGroups ? "\n\n\(group)" : "")
-      """
   }
-
-  static let ownCodeAdvice: String =
-    "In your own Terraform, CloudFormation or CDK, read `UserData` from `launch-template.json`, as docs/paste.md shows. "
-    + "Don't pass the user-data through `templatefile`, `Fn::Sub` or `addUserData`, which change it."
 
   static func image(of cluster: Cluster) -> String {
     let first = cluster.nodeGroups[0]

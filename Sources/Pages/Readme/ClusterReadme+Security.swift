@@ -44,28 +44,18 @@ extension ClusterReadme {
       """
   }
 
-  static func maintenance(_ security: Security, _ cluster: Cluster) -> String {
-    let node = cluster.nodes.first(where: cluster.createsUsers) ?? cluster.nodes[0]
+  static func secured(_ security: Security, _ cluster: Cluster) -> String {
+    let node: ClusterNode = cluster.nodes.first(where: cluster.createsUsers) ?? cluster.nodes[0]
     return """
-      To add a user or an ACL, add it to `security.users` in the profile, render, and run `./cluster.sh roll`. \
-      \(security.mechanism == .plain ? "Brokers restart, because they read the passwords at startup" : "No broker restarts").
-
-      \(removing(security, on: node))
+      Users are managed on the node of **broker \(node.id)**. To add or remove one, or to change a password, see \(Procedure.users.link).
 
       \(leakedCertificates(cluster))
 
-      Each node renews its own certificates, which are valid for one year. To load them, **a node restarts Kafka automatically** about \
-      eleven months after its last start\(isSingle(cluster) ? ", which is a short outage" : ", unless a partition is under-replicated"). \
-      `./cluster.sh status` and `alarms` report a failed renewal. \
-      \(cluster.hasUserCertificates ? "User certificates are valid for 90 days and are reissued monthly, so schedule `./cluster.sh connect USER`. That job runs commands as root on a node and could read the CA, so protect it like an administrator's login. " : "")\
-      The CA is valid for ten years, and `status` warns during the final year. This command rotates it in three stages, and prints what clients \
-      need after each\(security.mechanism == .scramSHA512 || security.mechanism == .plain ? ". The last one changes all Kafka users' passwords, so clients fail until they have the new ones" : ""):
+      To load new certificates, **a node restarts Kafka automatically** about eleven months after its last start\
+      \(isSingle(cluster) ? ", which is a short outage" : ""); see \(Procedure.renewal.link). If a node is compromised, follow \
+      [SECURITY.md](SECURITY.md#if-a-node-is-compromised).
 
-          ./cluster.sh renew --authority
-
-      **If a node is compromised, a rotation alone achieves nothing**, because the attacker can read the new CA too. First revoke the \
-      node's sessions and replace the instances, as [SECURITY.md](SECURITY.md#if-a-node-is-compromised) describes.
-
+      \(security.users.first.map { byCertificate(of: $0.name, cluster) } ?? "")
       """
   }
 
@@ -79,55 +69,18 @@ extension ClusterReadme {
         ? " Schema Registry has no ACLs: **every user's certificate can change and delete all schemas**." : "")
   }
 
-  /// How to remove users and ACLs, and how to change a password.
-  private static func removing(_ security: Security, on node: ClusterNode) -> String {
-    let user = security.mechanism == .scramSHA512 ? security.users.first?.name : nil
-    let password = user.map { user in
-      """
-
-
-      If a password has leaked, generate and save a new one. Clients need the new settings to reconnect. Clients that use the old one are disconnected \
-      within an hour:
-
-          ./cluster.sh shell \(node.id) sudo kafka-node users --password \(user)
-          ./cluster.sh connect \(user)
-      """
-    }
-    return """
-      Users and ACLs that you remove from the profile stay active, because a client may still need them\
-      \(security.mechanism == .plain ? " (except passwords, which brokers drop at their next restart)" : ""). \
-      To delete them, and any that you created manually:
-
-          ./cluster.sh shell \(node.id) sudo kafka-node users --remove\(password ?? "")
-      """
-  }
-
-  /// The PKCS12 algorithms that every Java version can read.
-  static let algorithms = "-keypbe PBE-SHA1-3DES -certpbe PBE-SHA1-3DES -macalg sha1"
-
   /// How a client connects to the HTTPS services with a user certificate.
-  ///
-  /// The property names are from `SchemaRegistryClientConfig` of github.com/confluentinc/schema-registry.
   static func byCertificate(of user: String, _ cluster: Cluster) -> String {
     cluster.services.compactMap { placed in
       let service = placed.facts.service
       guard let port = service.certificatePort(in: cluster), let path = service.statusPath else { return nil }
       return """
 
-        \(service.title) accepts HTTPS requests with a user's certificate. In the directory that `connect` creates, run:
+        \(service.title) accepts HTTPS requests with a user's certificate. In the directory with the user's files, run:
 
             curl --cacert ca.pem --cert \(user).pem https://\(cluster.nodes[placed.firstIndex].host):\(port)/\(path)
-
-        Python, Go and JavaScript serializers use the same files. For Java serializers (release 5.4 or later), set \
-        `schema.registry.ssl.truststore.location` to `ca.jks`. Set `schema.registry.ssl.keystore.location`, with its password and type \
-        `PKCS12`, to the file that this command creates:
-
-            openssl pkcs12 -export -in \(user).pem -out \(user).p12 \(algorithms)
 
         """
     }.joined()
   }
-
-  static let olderClients =
-    "Java clients older than Kafka 2.7 can't read the certificates in `client.properties`. Set `ssl.truststore.location` to `ca.jks`, with type `JKS`."
 }

@@ -14,10 +14,10 @@ extension ClusterReadme {
     let isOpen = !listener.securityProtocol.value.usesTLS
     let condition = isOpen ? ", without TLS or a password" : ""
     let place = cluster.network.clients.isEmpty ? "the VPC" : "`network.clients`"
-    let creation =
+    let creation: String =
       cluster.createsTopicsOnUse
-      ? "Brokers create a topic when a client first uses it. To choose its settings, list it"
-      : "By default, brokers don't create topics automatically. List yours"
+      ? "Brokers create a topic when a client first uses it."
+      : "Brokers don't create topics automatically, so create yours first."
     let servers =
       listener.isPublic
       ? "Applications connect to the public address of any broker, on port \(listener.port.value)\(condition)."
@@ -28,30 +28,37 @@ extension ClusterReadme {
 
             \(cluster.bootstrapServers(listener, limit: 3))
         """
+    let test: String =
+      cluster.launchMethod == .launchTemplate
+      ? firstRecord(cluster)
+      : "This writes a test record, reads it back, and prints example client code.\(isOpen ? "" : " \(settings(for: cluster))")\n\n    ./cluster.sh connect"
     return """
-      ## 2. Connect
+      \(test)
 
-          ./cluster.sh connect
+      \(servers)
 
-      This writes a test record on a broker, reads it back, and prints example client code.\(isOpen ? "" : " \(settings(for: cluster))") \(servers)
-
-      \(creation) in the profile, such as `topics: {events: {partitions: 6}}`, \
-      and render. A new cluster creates them at boot. In a running cluster, `./cluster.sh roll` applies them without a restart. \
-      These commands list the topics, and create one by hand:
-
-          ./cluster.sh topics
-          ./cluster.sh shell \(cluster.nodes[0].id) sudo kafka-node tool kafka-topics --create --topic events \(creationOptions(cluster))
+      \(creation) See \(Procedure.topics.link) and \(Procedure.clientSettings.link).
 
       \(tunnel(cluster))
+      """
+  }
 
+  /// Kafka 2.3 has no default number of partitions and replicas (KIP-464).
+  ///
+  /// With the terminal as its input, the first command would swallow the lines that were pasted after it.
+  static func firstRecord(_ cluster: Cluster) -> String {
+    let creation: String =
+      "sudo kafka-node tool kafka-topics --create --topic first --partitions 3 --replication-factor \(cluster.replicationFactor) < /dev/null\n    "
+    return """
+      On a node, write a record and read it back. The last command prints `hello`:
+
+          \(cluster.createsTopicsOnUse ? "" : creation)echo hello | sudo kafka-node tool kafka-console-producer --topic first
+          sudo kafka-node tool kafka-console-consumer --topic first --from-beginning --max-messages 1
       """
   }
 
   private static func tunnel(_ cluster: Cluster) -> String {
-    guard let listener = cluster.forwardedListener else {
-      return
-        "To connect from your own machine, add `tunnel: {}` to the profile and render. Then run `./cluster.sh roll`, which restarts each broker, and `./cluster.sh tunnel`."
-    }
+    guard let listener = cluster.forwardedListener else { return "" }
     return """
       To connect from your own machine, install the AWS CLI's [Session Manager plugin](\(plugin)) and run:
 
@@ -72,11 +79,6 @@ extension ClusterReadme {
     let open: [String] = cluster.portsWithoutLogin.map { "\($0.what) on port \($0.port)" }
     return text + (open.isEmpty ? "" : " That includes \(formattedList(open)), with full access and no login.")
       + " Kafka needs a login: run `./cluster.sh connect USER` for them, and hand over `DIRECTORY/\(secrets)/USER`. They copy it to the same path, and run `./cluster.sh tunnel USER`."
-  }
-
-  /// `kafka-node tool` adds no address on nodes that an earlier release launched, and Kafka 2.3 has no default sizes (KIP-464).
-  private static func creationOptions(_ cluster: Cluster) -> String {
-    "--partitions 6 --replication-factor \(cluster.replicationFactor) --bootstrap-server \(cluster.toolBootstrapServer)"
   }
 
   private static func settings(for cluster: Cluster) -> String {

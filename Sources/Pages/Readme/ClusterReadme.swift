@@ -9,7 +9,7 @@ import Text
 
 /// The README of a cluster's output directory.
 ///
-/// The README has four steps (launch, connect, check and operate), followed by collapsed reference sections.
+/// It has the cluster's own values and the first steps. What is the same for every cluster is in the manual.
 package enum ClusterReadme {
   /// The README in Markdown.
   /// - Parameters:
@@ -28,49 +28,48 @@ package enum ClusterReadme {
     upstream: String?,
     policy: OperatorPolicy
   ) -> String {
-    let recipe = PasteRecipe(cluster: cluster, directory: directory)
-    let reference = [
-      details("If a data volume is full", fullVolume(of: cluster)),
-      details("If a data volume is lost", lostVolume(of: cluster)),
-      details("Nodes", nodes(of: cluster, encodings)),
-      details("Ports", ports(of: cluster, otherPorts)),
-      details("Host names", names(of: cluster)),
-      details("Users and certificates", cluster.security.map { secured($0, cluster) } ?? ""),
-      details("HTTP APIs", cluster.isSecured ? "" : examples(cluster)),
-      details("Data volumes", disks(of: cluster)),
-      details(
-        "Review the user-data",
-        review(of: cluster, encodings) + (cluster.usesAWSCLI ? "" : "\n\n\(ownCodeAdvice)")
-      ),
-      details("IAM permissions", "\(permissions(cluster))\n\n\(exceptions(of: policy))"),
-      details("Terraform", cluster.delivers(.terraform) ? terraform(cluster) : ""),
-    ]
-    let title = """
+    let recipe = PasteRecipe(cluster: cluster, directory: directory, encodings: encodings)
+    let head: String = """
       # Cluster \(cluster.name)
 
       \(isSingle(cluster) ? "One broker" : "\(cluster.nodes.count) brokers") of Kafka \(cluster.release.kafkaVersion) (Confluent Platform \
-      \(cluster.release.version))\(upstream.map { ", based on \($0.markdownCode)" } ?? "")\(regionAndCost(of: cluster)).
+      \(cluster.release.version))\(upstream.map { ", based on \($0.markdownCode)" } ?? "")\(regionAndCost(of: cluster)). \
+      The data volumes \(cluster.diskLimit.prefix(before: ";")).
+
+      \(missingProtection(of: cluster))
+
+      ## Launch
+
+      \(cluster.isStandalone ? quickStart(recipe) : launch(recipe))
       """
-    if cluster.isStandalone { return tidied("\(title)\n\n\(quickStart(recipe, encodings))") }
-    let rest = """
-      \(connect(cluster))
-      ## 3. Check
-
-          ./cluster.sh status
-
-      If a broker is down or a disk is full, this prints the cause and what to do. The data volumes \(cluster.diskLimit).
-
-      \(userInterface(of: cluster))
-      \(operate(cluster, policy: policy))
-
-      \(diagram)
-
-      \(reference.joined(separator: "\n\n"))
-      """
-    return tidied("\(title)\n\n\(launch(recipe, encodings))\n\n\(withPaths(rest, in: directory))")
+    let script: String =
+      "`iam/operator.json` has the permissions that `cluster.sh` needs. \(reach(of: policy, in: cluster))"
+    let sections: [(title: String, paragraphs: [String])] = [
+      ("Connect", [cluster.isStandalone ? "" : connect(cluster)]),
+      ("Companion services", [userInterface(of: cluster), cluster.isSecured ? "" : examples(cluster)]),
+      ("Users and certificates", [cluster.security.map { secured($0, cluster) } ?? ""]),
+      ("Operate", [operate(cluster)]),
+      (
+        "Nodes",
+        [
+          "![Diagram of the nodes, their services and their ports](topology.svg)", nodes(of: cluster, encodings),
+          names(of: cluster),
+        ]
+      ),
+      ("Ports", [ports(of: cluster, otherPorts)]), ("Outbound access", [outboundAccess(of: cluster)]),
+      (
+        "Review",
+        [
+          review(of: cluster, encodings), disks(of: cluster), permissions(cluster), script,
+          details("What that policy reaches", exceptions(of: policy)),
+        ]
+      ),
+    ]
+    let rest: [String] = sections.filter { !$0.paragraphs.allSatisfy(\.isEmpty) }.flatMap {
+      ["## \($0.title)"] + $0.paragraphs
+    }
+    return tidied("\(head)\n\n\(withPaths(rest.joined(separator: "\n\n"), in: directory))")
   }
-
-  static let diagram = "![Diagram of the nodes, their services and their ports](topology.svg)"
 
   /// Removes the blank lines that empty sections leave.
   private static func tidied(_ text: String) -> String {
@@ -119,11 +118,6 @@ package enum ClusterReadme {
       """
   }
 
-  private static func secured(_ security: Security, _ cluster: Cluster) -> String {
-    maintenance(security, cluster) + "\n\(olderClients)\n"
-      + (security.users.first.map { byCertificate(of: $0.name, cluster) } ?? "")
-  }
-
   static func isSingle(_ cluster: Cluster) -> Bool { cluster.nodes.count == 1 }
 
   // MARK: Reference sections
@@ -137,9 +131,6 @@ package enum ClusterReadme {
       | Broker | Host name | Address | Zone | Instance type | User-data |
       | --- | --- | --- | --- | --- | --- |
       \(rows.joined(separator: "\n"))
-
-      To see what a node does at boot, read its `user-data.yaml` and `support.sh`. A failed step is retried; `./cluster.sh status` and the \
-      EC2 system log show which one.
       """
   }
 
@@ -147,7 +138,8 @@ package enum ClusterReadme {
   static func review(of cluster: Cluster, _ encodings: [Encoding]) -> String {
     let file = "DIRECTORY/\(cluster.nodeGroups[0].directoryName)/user-data"
     let ofGzip: String = """
-      `user-data.yaml` is the text of the gzip file. This prints nothing if they match:
+      `user-data.yaml` is the text of the gzip file, and [`support.sh`](support.sh) has its boot steps with their comments. This prints nothing if \
+      the two forms of the user-data match:
 
           \(encodings[0] == .gzip ? "gunzip < \(file).gz" : "base64 --decode < \(file).gz.base64 | gunzip") | diff - \(file).yaml
       """
@@ -172,49 +164,6 @@ package enum ClusterReadme {
       """
   }
 
-  private static func ports(of cluster: Cluster, _ others: [OtherPort]) -> String {
-    let rows =
-      cluster.openPorts.map { "| \($0.port) | \($0.purpose) | \($0.audienceDescription) |" }
-      + [cluster.tunnelListener].compactMap(\.self).map {
-        "| \($0.port.value) | Kafka, listener \($0.name.value) | localhost only, for `cluster.sh tunnel` |"
-      }
-      + cluster.portsWithoutLogin.map { "| \($0.port) | \($0.what), without authentication | localhost only |" }
-      + others.map { port in
-        let number = port.port ?? "any, for container port \(port.target)"
-        let who = port.isLocal ? "localhost only" : "anyone who can reach \(port.address), if you open the port"
-        return "| \(number) | \(port.purpose) | \(who) |"
-      }
-    let allowed =
-      cluster.network.clients.isEmpty ? "the nodes and clients in the VPC" : "the nodes and `network.clients`"
-    let access =
-      cluster.createsSecurityGroup
-      ? "The cluster's security group allows \(allowed). To allow others, add their CIDR blocks under `network` in the profile"
-      : "Your security groups must allow these connections"
-    return """
-      | Port | Service | Used by |
-      | --- | --- | --- |
-      \(rows.joined(separator: "\n"))
-
-      \(access). The nodes need outbound access to \(outboundHosts(of: cluster)).
-      """
-  }
-
-  /// The hosts that a node connects to for packages, the git checkout, container images and AWS APIs.
-  ///
-  /// The registry of an image is the text before the first slash, if that text contains a dot or a port. Otherwise the
-  /// registry is Docker Hub.
-  static func outboundHosts(of cluster: Cluster) -> String {
-    let registries = cluster.services.map { placed in
-      let first = placed.image.value.bytewise.split(separator: "/").first ?? ""
-      let isHost =
-        placed.image.value.bytewise.contains("/") && (first.bytewise.contains(".") || first.bytewise.contains(":"))
-      return isHost ? String(first) : "Docker Hub"
-    }
-    let repository = (cluster.checkout.repository.removingPrefix("https://") ?? "").prefix(before: "/")
-    let aws = cluster.needsPermissions || cluster.usesAWSCLI && !cluster.isStandalone ? ["the AWS APIs"] : []
-    return formattedList(["package mirrors", String(repository)] + Set(registries).sorted() + aws)
-  }
-
   private static func disks(of cluster: Cluster) -> String {
     let volumes =
       cluster.claimsVolumes
@@ -224,19 +173,16 @@ package enum ClusterReadme {
       : cluster.hasGroups
         ? "The data volume is created with the instance. A replacement starts with an empty volume and replicates from the other brokers; "
           + "topics with one replica lose their data. The old volume remains and is billed."
-        : "The data volume is created with the first instance, and `./cluster.sh replace` moves it to the new instance."
+        : "The data volume is created with the first instance, and is kept when that is terminated."
     let formatting =
       switch cluster.data.format {
       case .ifUnused:
-        "An unused volume is formatted as XFS. If samples of the disk show another file system or other recognizable data, the boot stops and the disk "
-          + "is left untouched. Encrypted or compressed data without a header looks unused; `data: {format: never}` protects it."
+        "An unused volume is formatted as XFS, and one with recognizable data is left untouched."
       case .never:
         "A new volume is formatted only when you run `sudo kafka-node format` on its node; until then, the boot waits."
       }
     return """
-      The broker's volume at `\(cluster.data.device)` is mounted at `\(cluster.data.mount.value)`. \(formatting)
-
-      \(volumes)
+      The broker's volume at `\(cluster.data.device)` is mounted at `\(cluster.data.mount.value)`. \(formatting) \(volumes)
       """
   }
 }

@@ -65,7 +65,7 @@ package enum Schema {
       example: "3krrlqdPQh65fYAN99UInQ",
       description: """
         Kafka's own cluster id, for a cluster that [migrates or has \
-        migrated](change.md#migrate-from-zookeeper-to-kraft) from ZooKeeper. It does not affect the data volumes' \
+        migrated](upgrade.md#migrate-from-zookeeper-to-kraft) from ZooKeeper. It does not affect the data volumes' \
         tags or UUIDs
         """,
       ifOmitted: "`cluster_id`"
@@ -75,7 +75,7 @@ package enum Schema {
       .choice(of: MigrationStage.self),
       example: "controllers",
       description: """
-        stage of the [migration from ZooKeeper to KRaft](change.md#migrate-from-zookeeper-to-kraft): `controllers`, \
+        stage of the [migration from ZooKeeper to KRaft](upgrade.md#migrate-from-zookeeper-to-kraft): `controllers`, \
         `brokers`, `kraft` or `finalized`
         """,
       ifOmitted: "none"

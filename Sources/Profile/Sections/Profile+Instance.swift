@@ -30,7 +30,7 @@ extension Schema {
         needs the Systems Manager agent, which minimal AMIs lack, or else SSH from `network.administrators`
         """,
       ifOmitted:
-        "the newest AMI at the first `cluster.sh launch`, which is [then pinned](change.md#update-the-operating-system)"
+        "the newest AMI at each launch, until [`cluster.sh` pins it](cluster-sh.md#what-to-expect)"
     ),
     Key(
       "profile",

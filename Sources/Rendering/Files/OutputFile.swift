@@ -110,6 +110,9 @@ extension Rendering {
       // volumes and the CA's KMS key.
       files.append(.json(path: Terraform.File.root.path) { rest })
     }
+    if cluster.alarmStack != nil {
+      files.append(OutputFile(AlarmStack.path) { CloudFormation.alarmTemplate(of: cluster).yamlBytes })
+    }
     if let template: TemplateFile = userData.template {
       files.append(OutputFile(CloudFormation.path) { template.bytes })
     }

@@ -108,7 +108,7 @@ package enum KRaft {
       ],
       prefixes: (foreign: "KAFKA_CFG_", own: "KAFKA_"),
       unsupportedVariables: [
-        "KAFKA_CREATE_TOPICS": "create the topics after launch, as described in the cluster's README"
+        "KAFKA_CREATE_TOPICS": "create the topics after launch, as described in docs/use.md"
       ],
       // Kafka listens on port 9092 if `listeners` is not set (Kafka documentation, "Broker Configs").
       port: 9092

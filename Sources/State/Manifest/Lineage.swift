@@ -8,6 +8,9 @@ package import YAML
 
 /// What rendered files descend from, which `cluster.sh` compares with what AWS reports.
 package struct Lineage: Sendable {
+  /// The files that are hashed: the user-data, the first compose file and the CloudFormation template.
+  package typealias Files = (userData: [[UInt8]], composeFile: [UInt8]?, template: [UInt8]?)
+
   /// The files' own `Cluster.dataRequirements`; nil if an earlier version of this program recorded none.
   private var requirements: String?
   /// The other states that `render` has checked the files against, as shell patterns.
@@ -16,12 +19,13 @@ package struct Lineage: Sendable {
   ///
   /// By them, `cluster.sh` recognizes a cluster without an id, and whether its files were rendered over the deployed ones.
   package private(set) var earlierHashes: [String] = []
-  /// The hashes of the first nodes' user-data, the first compose file and the CloudFormation template.
   private var hashes: [String] = []
 
   /// Two nodes suffice to recognize a cluster while one is down.
   private static let hashedNodeCount: Int = 2
   private static let maxHashCount: Int = 80
+  /// Stands for unknown hashes in `earlierHashes`, until the next change; older-files.sh reads it.
+  private static let gap: String = "unrecorded"
   private static let requirementsKey: String = "requires"
   private static let predecessorsKey: String = "deploys_over"
   static let userDataKey: String = "earlier_user_data"
@@ -41,23 +45,29 @@ package struct Lineage: Sendable {
     predecessors = words(Self.predecessorsKey)
     earlierHashes = words(Self.userDataKey)
     let directories: [String] = manifest.nodes.keys.sorted().prefix(Self.hashedNodeCount).map { "broker-\($0)" }
-    let others: [String] = directories.prefix(1).map { "\($0)/docker-compose.yml" } + [CloudFormation.path]
     hashes = Self.hashes(
-      ofUserData: (["brokers"] + directories).compactMap { read("\($0)/user-data.yaml") },
-      others: others.compactMap { read($0)?.normalizedText }
+      of: (
+        (["brokers"] + directories).compactMap { read("\($0)/user-data.yaml") },
+        directories.first.flatMap { read("\($0)/docker-compose.yml")?.normalizedText },
+        read(CloudFormation.path)?.normalizedText
+      )
     )
+    // Earlier versions did not record all that their files replaced, and that may still be deployed.
+    if manifest.text("program").flatMap(Version.init).map({ $0 < Version(0, 7, 0) }) ?? true {
+      hashes.append(Self.gap)
+    }
   }
 
   /// The lineage of new files.
   /// - Parameters:
   ///   - cluster: the new cluster.
-  ///   - files: its user-data, and its first compose file and CloudFormation template.
+  ///   - files: its files.
   ///   - stage: the stage of the new files.
   ///   - abandonsUpgrade: whether the files go back to a release that can't read what the previous one writes.
   ///   - previous: the previous render; nil for a new cluster and for a draft.
   package init(
     of cluster: Cluster,
-    files: () -> (userData: [[UInt8]], others: [[UInt8]]),
+    files: () -> Files,
     stage: Stage?,
     abandonsUpgrade: Bool,
     after previous: Deployment?
@@ -72,10 +82,10 @@ package struct Lineage: Sendable {
     } else {
       predecessors = Self.unrecordedStates(of: cluster, stage: stage, after: previous)
     }
-    let (userData, others): ([[UInt8]], [[UInt8]]) = files()
-    let current: [String] = Self.hashes(ofUserData: Array(userData.prefix(Self.hashedNodeCount)), others: others)
+    let current: [String] = Self.hashes(of: files())
     let replaced: [String] = earlier.hashes.filter { !current.contains($0) }
-    earlierHashes = (earlier.earlierHashes.filter { !replaced.contains($0) } + replaced).suffix(Self.maxHashCount)
+    let dropped: [String] = replaced.isEmpty ? [] : replaced + [Self.gap]
+    earlierHashes = (earlier.earlierHashes.filter { !dropped.contains($0) } + replaced).suffix(Self.maxHashCount)
   }
 
   /// Whether `render` has checked the files against this release line.
@@ -117,8 +127,13 @@ package struct Lineage: Sendable {
     ].filter { !$1.isEmpty }.map { ($0, .string($1)) }
   }
 
-  private static func hashes(ofUserData documents: [[UInt8]], others: [[UInt8]]) -> [String] {
-    documents.map(hash) + others.map(AcceptedHashes.hash)
+  private static func hashes(of files: Files) -> [String] {
+    // Each character outside ASCII becomes a question mark, as in `hash_template` of older-files.sh.
+    let template: [UInt8]? = files.template?.filter { !UTF8.isContinuation($0) }.map {
+      $0 < 0x80 ? $0 : UInt8(ascii: "?")
+    }
+    return files.userData.prefix(hashedNodeCount).map(hash)
+      + [files.composeFile, template].compactMap { $0.map(AcceptedHashes.hash) }
   }
 
   /// Hashes the header, the bundle's name and the files that a restart can update, as `hash_user_data` in rendered.sh does.

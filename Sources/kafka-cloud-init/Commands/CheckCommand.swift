@@ -40,6 +40,8 @@ enum CheckCommand {
       rendering.cluster.reportImpliedServices(into: &run.diagnostics)
       rendering.cluster.suggestID(into: &run.diagnostics)
       rendering.cluster.suggestAlarms(into: &run.diagnostics)
+      rendering.cluster.suggestConsumerGroups(into: &run.diagnostics)
+      run.reportPossibleRename(of: rendering)
     }
     let status = run.finish()
     if status == .success { try printOutput("\(formattedList(renderings.map(\.cluster.name))): no errors\n") }

@@ -11,7 +11,7 @@ extension Option {
   static let release = Option(
     "release",
     value: Value("VERSION", .suggestion(Kind.Words { Release.all.map(\.version) })),
-    "Confluent Platform version; the newest by default"
+    "Confluent Platform version; \(Release.recommended.version) by default"
   )
   static let host = Option("host", value: Value("PATTERN"), "Host names of the nodes, with `{id}` for the broker id")
   static let zones = Option(

@@ -95,12 +95,11 @@ struct InitQuestions {
         "Application names; each gets its own user and topics (Enter for one user with access to all topics)"
       profile.users = items(.users, isComplete ? nil : question) { ($0.isSecured, $0.users) = (true, $1) }
     }
-    let asksForEmail = forms.allSatisfy(\.tracksResources) && !isComplete
     profile.email =
       items(
         .email,
-        asksForEmail ? "Email address for alarms, such as a broker down or a full disk (Enter for none)" : nil
-      ) { ($0.zones, $0.delivery, $0.email) = (["us-east-1a"], [.cloudformation], $1[0]) }.first
+        isComplete ? nil : "Email address for alarms, such as a broker down or a full disk (Enter for none)"
+      ) { $0.email = $1[0] }.first
     profile.instanceType = invocation.value(of: .instanceType)
     profile.volumeSize = invocation.value(of: .volumeSize)
     profile.account = invocation.value(of: .account) ?? lookup?.accountID()

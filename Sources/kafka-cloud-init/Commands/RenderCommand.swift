@@ -74,6 +74,7 @@ enum RenderCommand {
       if kind(at: "\(place)/\(RenderManifest.path)") == nil { run.diagnostics.addDeliveryNotes(for: rendering.cluster) }
       // Deleting a service's line can leave everything as it is.
       if plan.isNewCluster { rendering.cluster.reportImpliedServices(into: &run.diagnostics) }
+      if !changes.isEmpty { rendering.cluster.suggestConsumerGroups(into: &run.diagnostics) }
     }
     for replacement in replacements { try replacement.commit() }
     withExtendedLifetime(output) {}

@@ -214,7 +214,7 @@ extension [UInt8] {
   /// Converts the bytes to UTF-8 if they are UTF-16 with a byte order mark.
   ///
   /// PowerShell's `>` operator and some editors write such files.
-  fileprivate var inUTF8: [UInt8] {
+  var inUTF8: [UInt8] {
     guard let low = [[0xFF, 0xFE], [0xFE, 0xFF]].firstIndex(where: starts), count.isMultiple(of: 2) else { return self }
     let units = stride(from: 2, to: count, by: 2).map { UInt16(self[$0 + low]) | UInt16(self[$0 + 1 - low]) << 8 }
     return String(validating: units, as: UTF16.self).map { Array($0.utf8) } ?? self

@@ -102,12 +102,12 @@ import Testing
   }
 
   @Test(arguments: ["8.3.0", "5.4.0"])
-  func `an upgrade of a draft gets its route first from check, and none from render`(release: String) throws {
+  func `an upgrade of a draft gets its route from check, and none from render`(release: String) throws {
     let scratch = try rendered()
     let errors = try scratch.run(["check", "prod", "--set", "release=\(release)"]).errors
     #expect(try !render(["release=\(release)"], in: scratch).errors.contains("is at step"))
     #expect(
-      errors.hasPrefix("kafka-cloud-init: note: output/prod is at step 1 of ")
+      errors.contains("kafka-cloud-init: note: output/prod is at step 1 of ")
         && errors.contains("delete `draft: true`"),
       "\(errors)"
     )

@@ -15,7 +15,8 @@ import Testing
     let lines = outcome.errors.split(separator: "\n")
     return lines.indices.filter { lines[$0].contains("kafka-cloud-init: note: output/") }.map { index in
       let help = index + 1 < lines.count && lines[index + 1].hasPrefix("  help: ") ? "\n" + lines[index + 1] : ""
-      return lines[index] + help
+      // PastedChangeTests covers the procedures.
+      return lines[index] + help.replacing(/\. Without cluster.sh.*/, with: "")
     }
   }
 
@@ -43,6 +44,7 @@ import Testing
           first: if you use a launch template other than `kraft-prod-broker-ID`, add a version to it with the user-data \
         output/kraft-prod/broker-ID/user-data.yaml
           next: brokers 1, 2 and 3: `./output/kraft-prod/cluster.sh roll` restarts the brokers one at a time
+          without cluster.sh: follow "Change a setting" in docs/change.md
 
         """
       ),

@@ -6,7 +6,7 @@ import Testing
 @Suite(.waiting) struct QuickstartChangeTests {
   /// Renders the quickstart without `draft`, then once after each sed command, and returns the last outcome.
   private func render(after edits: String...) throws -> Outcome {
-    let scratch = try Scratch()
+    let scratch = try Scratch(keepsDrafts: true)
     try scratch.write(MarkdownPage.read("profiles/quickstart.yaml"), to: "a.yaml")
     var outcome = try scratch.shell("sed -i /^draft:/d a.yaml && \"$PROGRAM\" render a.yaml")
     for edit in edits { outcome = try scratch.shell("sed -i '\(edit)' a.yaml && \"$PROGRAM\" render a.yaml") }

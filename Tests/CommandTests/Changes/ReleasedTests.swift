@@ -39,7 +39,7 @@ import Testing
   func `running nodes need nothing after an upgrade`(commit: String, profile: String, brokers: String) throws {
     let outcome = try check(profile, by: commit)
     #expect(outcome.status == 0)
-    for line in diagnostics(outcome) where !line.contains("note: `runcmd` waits") {
+    for line in diagnostics(outcome) where !line.contains(/note: (`runcmd` waits|user)/) {
       #expect(line.hasPrefix("kafka-cloud-init: note: output/\(profile), \(brokers): "), "\(line)")
       #expect(line.contains(/: (nothing to do|no restart is needed)/), "\(line)")
     }

@@ -72,15 +72,11 @@ import Testing
     #expect(output.contains("--overwrite") && output.contains("--key-id 22222222-"))
   }
 
-  @Test func `the first stage of securing a cluster starts with its CA, roles and ports`() throws {
+  @Test func `the first stage of securing a cluster leaves its CA, roles and ports to roll`() throws {
     let output = try outcome(profile(), then: profile("security: {plaintext: everybody}"), "render").output
     let steps = output.split(separator: "\n").filter { $0.contains("  step ") }
-    #expect(steps.prefix(4).contains { $0.contains("create the cluster's certificate authority") }, "\(output)")
-    #expect(
-      steps.prefix(4).contains { $0.contains("creates the roles") }
-        && steps.prefix(4).contains { $0.contains("open port 29094") }
-    )
-    #expect(steps.firstIndex { $0.contains("replace") } ?? 0 > 2)
+    #expect(steps.first?.contains("cluster.sh roll") == true, "\(output)")
+    #expect(output.contains(/"Update the IAM role".*"Open a port".*"Secure a running cluster"/), "\(output)")
   }
 
   @Test func `an upgrade has one list of steps, which starts with roll`() throws {

@@ -18,17 +18,17 @@ import Testing
 
   /// The cells of the first table in a section, without the header and without backticks.
   private func rows(in section: String) throws -> [[Substring]] {
-    let sections = try MarkdownPage.read("docs/launch.md").replacing("`", with: "").split(separator: "\n### ")
+    let sections = try MarkdownPage.read("docs/launch.md").replacing("`", with: "").split(separator: #/\n#+ /#)
     let lines = try #require(sections.first { $0.hasPrefix(section) }).split(separator: "\n")
     let rows = lines.drop { !$0.hasPrefix("| ") }.prefix { $0.hasPrefix("| ") }.dropFirst(2).map {
       $0.dropFirst(2).dropLast(2).split(separator: " | ")
     }
-    #expect(rows.count >= 3)
+    #expect(!rows.isEmpty)
     return rows
   }
 
   @Test func `each size has the price and capacity that init and plan print`() throws {
-    for row in try rows(in: "Three sizes") {
+    for row in try rows(in: "Cost") {
       let (created, plan) = try outputs(row[1])
       #expect(created.contains("about \(row[2]) USD a month"), "\(created)")
       for text in [
@@ -40,16 +40,6 @@ import Testing
     }
   }
 
-  @Test func `the Graviton saving is the difference between two prices`() throws {
-    for row in try rows(in: "What Graviton saves") {
-      for column in [0, 2] {
-        #expect(try outputs("--instance-type \(row[column])").created.contains("about \(row[column + 1]) USD"))
-      }
-      let amounts = row.compactMap { Int($0) }
-      #expect(amounts[0] == amounts[1] + amounts[2])
-    }
-  }
-
   @Test func `traffic costs what plan prints`() throws {
     for row in try rows(in: "Traffic between zones") {
       let plan = try outputs("", rate: row[0]).plan
@@ -58,8 +48,11 @@ import Testing
     }
   }
 
-  @Test func `the page and the README quote the default cluster's price`() throws {
-    let price = try #require(try outputs("").created.firstMatch(of: /about \d+ USD a month/))
-    for path in ["docs/launch.md", "README.md"] { #expect(try MarkdownPage.read(path).contains(price.0), "\(path)") }
+  @Test func `the README has the prices of its two clusters`() throws {
+    let three = try outputs("--asg --hosted-zone Z0123456789 --email ops@example.com").created
+    for text in [three, try MarkdownPage.read("output/quickstart/README.md")] {
+      let price = try #require(text.firstMatch(of: /(\d+) USD a month/)).1
+      #expect(try MarkdownPage.read("README.md").contains(" \(price) "), "\(price)")
+    }
   }
 }

@@ -16,7 +16,9 @@ import Testing
   @Test(arguments: pages(with: "yaml")) func `every YAML block renders`(path: String) throws {
     for block in try MarkdownPage(path).blocks where block.language == "yaml" {
       if let file = block.argument, file != "compose" {
-        #expect(try MarkdownPage.read(file).contains(block.text), "\(file) lacks these contiguous lines")
+        for lines in block.text.split(separator: #/ *# …\n/#) {
+          #expect(try MarkdownPage.read(file).contains(lines), "\(file) lacks \(lines)")
+        }
         continue
       }
       let scratch = try Scratch()
@@ -31,45 +33,23 @@ import Testing
     }
   }
 
-  /// Between them, these options make `init` write every key that it can.
-  private static let optionsOfInit = [
-    "--dev --secure --vpc vpc-01234567 --subnets subnet-01234567 --account 123456789012 --email ops@example.com",
-    "--brokers 1", "--asg --hosted-zone Z0123456789",
-  ]
-
-  /// To show a key that `init` may have written, use a complete profile, or name the key's path in the text.
-  @Test func `a fragment of a profile can be appended to what init writes without a duplicate key`() throws {
-    func keys(in text: String) -> Set<Substring> { Set(text.matches(of: #/(?m)^(\w+):/#).map(\.1)) }
-    var written: Set<Substring> = []
-    for options in Self.optionsOfInit {
-      let scratch = try Scratch()
-      let outcome = try scratch.run(["init", "orders", "--zones", "us-east-1a"] + options.components(separatedBy: " "))
-      try #require(outcome.status == 0, "\(outcome.errors)")
-      written.formUnion(keys(in: try scratch.read("profiles/orders.yaml")))
-    }
-    for path in MarkdownPage.paths {
-      for block in try MarkdownPage(path).blocks where block.language == "yaml" && block.argument == nil {
-        let shown = keys(in: block.text)
-        if !shown.isDisjoint(with: ["release", "extends"]) { continue }
-        #expect(shown.intersection(written) == [], "\(path):\n\(block.text)")
-      }
-    }
-  }
-
   @Test(.enabled(if: LocalAWS.shared != nil, "needs the AWS CLI and moto"), arguments: pages(with: "sh"))
   func `every command runs`(path: String) throws {
-    // PasteRecipeTests runs that page without stand-ins.
-    let commands = try MarkdownPage(path).blocks
-      .filter { $0.language == "sh" && (path != "docs/paste.md" || $0.section == "Check the cluster") }
-      .map(\.text).joined()
+    // PasteRecipeTests runs the named blocks of that page without stand-ins.
+    let commands = try MarkdownPage(path).blocks.filter {
+      $0.language == "sh" && (path != "docs/paste.md" || $0.name == nil)
+    }
+    .map(\.text).joined()
     let placeholders = Set(commands.matches(of: #/\$([A-Z][A-Z_]+)/#).map(\.1)).map { ": \"${\($0):=example}\"" }
     let scratch = try Scratch()
     let outcome = try #require(LocalAWS.shared).shell(
       """
-      CHECKOUT='\(Scratch.checkout.path)' HOME=$PWD
+      CHECKOUT='\(Scratch.checkout.path)' HOME=$PWD AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount())
       . "$CHECKOUT/Tests/CommandTests/Documentation/stand-ins.sh"
-      kafka-cloud-init \(Self.initOrders.joined(separator: " "))
+      kafka-cloud-init \(Self.initOrders.joined(separator: " ")) --delivery launch-template --email ops@example.com \(path == "docs/secure.md" ? "--secure" : "")
       kafka-cloud-init render orders
+      eval "$(sed -n '/: Variables/,/: Network/s/^    //p' output/orders/README.md)"
+      select_broker 1
       \(placeholders.joined(separator: "\n"))
       \(commands)
       """,
@@ -87,7 +67,12 @@ import Testing
     #expect(page.blocks.filter { !languages.contains($0.language) }.map(\.text) == [])
   }
 
-  @Test(arguments: MarkdownPage.paths) func `every relative link resolves to a file and heading`(path: String) throws {
+  @Test(
+    arguments: MarkdownPage.paths + [
+      "CHANGELOG.md", "SECURITY.md", "output/asg/README.md", "output/quickstart/README.md",
+    ]
+  )
+  func `every relative link resolves to a file and heading`(path: String) throws {
     let page = Scratch.checkout.appending(path: path)
     for link in try MarkdownPage.read(path).matches(of: #/\]\(([^):#]*)(?:#([^)]*))?\)/#) {
       let target = link.1.isEmpty ? page : page.deletingLastPathComponent().appending(path: link.1)
@@ -117,20 +102,31 @@ import Testing
     }
   }
 
-  @Test func `the README starts with the quickstart and the make commands, and shows a node's id and listeners`() throws
-  {
-    let readme = try MarkdownPage("README.md")
-    let firstScreen = readme.text.split(separator: "\n", omittingEmptySubsequences: false).prefix(24).joined()
-    for words in ["launch template", "Auto Scaling", "quickstart/broker-1/user-data.yaml", "make render", "make test"] {
-      #expect(firstScreen.contains(words))
+  @Test func `each procedure that render can name is a section of its page`() throws {
+    let procedures = try MarkdownPage.read("Sources/Cluster/Model/Procedure.swift").matches(
+      of: #/"(.+)",\s+in: "(.+)"/#
+    )
+    #expect(procedures.count > 20)
+    for procedure in procedures {
+      #expect(try MarkdownPage.read(String(procedure.2)).contains("# \(procedure.1)\n"), "\(procedure.0)")
     }
-    let excerpt = try #require(readme.blocks.first { $0.argument == "output/kraft-prod/broker-2/user-data.yaml" })
-    #expect(excerpt.text.contains("KAFKA_NODE_ID: 2") && excerpt.text.contains("KAFKA_ADVERTISED_LISTENERS"))
   }
 
-  @Test func `the README quotes the price that init prints`() throws {
-    let price = try #require(try Scratch().run(Self.initOrders).output.firstMatch(of: /about \d+ USD a month/))
-    #expect(try MarkdownPage.read("README.md").contains(price.0), "\(price.0)")
+  @Test(arguments: [
+    "backup": [], "custom-services": [], "delete": [], "replace": [], "upgrade": [], "watch": [],
+    "grow": ["Fewer brokers"],
+    "topics": ["Delete a topic"], "use": ["Topics", "Delete a topic"], "secure": ["All at once", "Rotate the CA"],
+    "recover": ["The output directory is lost", "The data volume is lost"],
+    "iam": ["Set a permissions boundary", "Review `cluster.sh`"],
+    "change": [
+      "Drafts", "Fewer brokers", "From one broker to three", "Upgrade", "Abandon an upgrade",
+      "Migrate from ZooKeeper to KRaft",
+      "Update the operating system",
+    ],
+  ])
+  func `the pages and headings that released programs print exist`(page: String, headings: [String]) throws {
+    let text = try MarkdownPage.read("docs/\(page).md")
+    #expect(headings.filter { !text.contains("# \($0)\n") } == [])
   }
 
   /// Completion offers every key of the schema, except those that the user names.

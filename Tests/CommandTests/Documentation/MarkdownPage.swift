@@ -1,15 +1,16 @@
 import Foundation
 import TestSupport
+import Testing
 
 /// The code blocks of a page of the documentation.
 struct MarkdownPage {
   struct Block {
     /// The first word after the opening fence; `sh` for an indented block.
     let language: String
-    /// The second word after the opening fence, if any.
+    /// The second word after the opening fence, unless that is `name=NAME`.
     let argument: String?
-    /// The last second-level heading above the block.
-    let section: String
+    /// That name, or for an indented block, the title of its step or section.
+    let name: String?
     let text: String
   }
 
@@ -34,22 +35,37 @@ struct MarkdownPage {
       func joined(_ lines: some Sequence<Substring>) -> String {
         lines.map { "\($0.dropFirst(indentation))\n" }.joined()
       }
-      if line.hasPrefix("## ") {
-        section = String(line.dropFirst(3))
+      if let title = line.prefixMatch(of: #/(?:## |\*\*Step \d+: |<details><summary>)([\w ]+)/#) {
+        section = String(title.1)
       } else if content.hasPrefix("```") {
         let info = content.dropFirst(3).split(separator: " ").map(String.init)
         let body = lines.prefix { !$0.drop { $0 == " " }.hasPrefix("```") }
         lines = lines.dropFirst(body.count + 1)
+        let name = content.firstMatch(of: /name=(\S+)/).map { String($0.1) }
         blocks.append(
-          Block(language: info.first ?? "", argument: info.dropFirst().first, section: section, text: joined(body))
+          Block(
+            language: info.first ?? "",
+            argument: name == nil ? info.dropFirst().first : nil,
+            name: name,
+            text: joined(body)
+          )
         )
       } else if indentation >= 4 && followsBlankLine {
         let body = lines.prefix { $0.hasPrefix(line.prefix(indentation)) }
         lines = lines.dropFirst(body.count)
-        blocks.append(Block(language: "sh", argument: nil, section: section, text: joined([line] + body)))
+        blocks.append(Block(language: "sh", argument: nil, name: section, text: joined([line] + body)))
       }
       followsBlankLine = content.isEmpty
     }
+  }
+
+  /// The blocks with these names, without those that run on a node or a client.
+  func code(_ names: String...) throws -> String {
+    try names.map { name in
+      let found = blocks.filter { $0.name == name && !$0.text.contains(/(sudo|kcat)\s/) }
+      try #require(!found.isEmpty, "there is no block \(name)")
+      return found.map(\.text).joined()
+    }.joined()
   }
 
   /// Reads a file of the checkout.

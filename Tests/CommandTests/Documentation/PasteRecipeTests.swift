@@ -8,19 +8,18 @@ import Testing
   private static let volumes = "volumes: 1 us-east-1a 2 us-east-1b 3 us-east-1c"
   private static let three = "instances: 3\n\(volumes)\nrecords: instance instance instance\nhealthy\n"
   private static let group =
-    "instances: 3\n\(volumes)\nrecords: 192.0.2.1 192.0.2.1 192.0.2.1\ngroup: 3 3 3 AZRebalance\nhealthy\n"
+    "instances: 3\n\(volumes)\nrecords: 192.0.2.1 192.0.2.1 192.0.2.1\ngroup: 3 3 3 AZRebalance 66 100\nhealthy\n"
 
-  /// The commands of a section of docs/paste.md.
-  private func documented(_ section: String) throws -> String {
-    try MarkdownPage("docs/paste.md").blocks.filter { $0.section == section }.map(\.text).joined()
-  }
+  private let page: MarkdownPage
+
+  init() throws { page = try MarkdownPage("docs/paste.md") }
 
   /// Follows the README of the cluster `orders` in an empty account.
   /// - Parameters:
   ///   - setup: commands that render the cluster.
   ///   - withTerraform: whether to use the README's Terraform configuration instead of the steps that it replaces.
   ///   - after: commands to run after the recipe.
-  /// - Returns: the output of the inspection, the last line of the recipe's check, and the output of `after`.
+  /// - Returns: the output of the inspection, the last line of the status, and the output of `after`.
   /// - Throws: if a command fails.
   private func follow(_ setup: String, withTerraform: Bool = false, after: String = "") throws -> String {
     let scratch = try Scratch()
@@ -44,21 +43,21 @@ import Testing
       return outcome.output
     }
     _ = try run(setup)
-    let readme = try scratch.read("output/orders/README.md")
-    let replaced = withTerraform ? ["IAM", "Data volumes", "Launch template", "Auto Scaling group"] : []
-    let launch = try #require(readme.firstMatch(of: #/\*\*Step 1: .*?\*\*Step \d+: Profile/#.dotMatchesNewlines()))
-    let steps = launch.0.split(separator: "**Step ").filter { step in !replaced.contains { step.contains(": \($0).**") }
-    }
-    var blocks = MarkdownPage(text: steps.joined()).blocks.map(\.text)
-    let check = blocks.removeLast()
+    let text = try scratch.read("output/orders/README.md")
+    let readme = MarkdownPage(text: text)
+    var steps = text.matches(of: #/\*\*Step \d+: ([\w ]+)/#).map { String($0.1) }
+    var blocks: [String] = []
     if withTerraform {
-      let all = MarkdownPage(text: readme).blocks
-      let index = try #require(all.firstIndex { $0.language == "hcl" })
-      try scratch.write(all[index].text, to: "main.tf")
-      blocks += [
-        "export TF_CLI_ARGS_apply=-auto-approve; terraform() { terraform_alone \"$@\"; }\n", all[index + 1].text,
-        "TEMPLATE=$(aws ec2 describe-launch-templates --query 'LaunchTemplates[].LaunchTemplateName' --output text)\n",
-      ]
+      steps.removeAll(where: ["IAM", "Data volumes", "Paste"].contains)
+      steps.replace(["Auto Scaling group"], with: ["Launch with your own Terraform configuration instead"])
+      try scratch.write(#require(readme.blocks.first { $0.language == "hcl" }).text, to: "main.tf")
+      blocks.append("export TF_CLI_ARGS_apply=-auto-approve; terraform() { terraform_alone \"$@\"; }\n")
+    }
+    blocks += try steps.filter(readme.blocks.map(\.name).contains).map { try readme.code($0) }
+    if withTerraform {
+      blocks.append(
+        "OWN_TEMPLATE=$(aws ec2 describe-launch-templates --query 'LaunchTemplates[].LaunchTemplateName' --output text)\n"
+      )
     }
     return try run(
       """
@@ -71,8 +70,8 @@ import Testing
       } > log
       inspect() { (. '\(Scratch.checkout.path)/Tests/CommandTests/Documentation/inspect-recipe.sh'); }
       inspect
-      # The check must pass without a retry.
-      (sleep() { exit 1; }; \(check)) > log
+      [[ $INSTANCE = i-* && $VOLUME = vol-* ]]
+      output/orders/cluster.sh status > log
       sed -i /^draft:/d profiles/*.yaml
       tail -n 1 log
       \(after)
@@ -89,26 +88,25 @@ import Testing
       inspect > log
       ls lab | grep -c no-agent || true
       """
-    let found = try follow(documented("One broker"), after: after)
+    let found = try follow(page.code("one-broker"), after: after)
     #expect(found == "instances: 1\nvolumes: 1 us-east-1a\nrecords: instance\nhealthy\n0\npolicy-1\n0\n")
   }
 
-  @Test func `three brokers get their own user-data, zone and DNS record, and the printed command opens a new port`()
+  @Test func `three brokers get their own user-data, zone and DNS record, and the manual opens a new port`()
     throws
   {
     let after = """
-      kafka-cloud-init render orders --set 'services=[controller, broker, connect]' 2> log | sed -n 's/.*: open port 8083: //p' > command
-      (unset GROUP VPC; . ./command) > log
+      \(try MarkdownPage("docs/change.md").code("open-port"))
       aws ec2 describe-security-groups --group-ids "$GROUP" --output text \
         --query 'SecurityGroups[].IpPermissions[?FromPort==`8083`][].[IpRanges[].CidrIp, UserIdGroupPairs[].GroupId][][]' |
         sed "s/$GROUP/nodes/" | xargs -n 1 | sort | xargs
       """
-    #expect(try follow(documented("Three brokers"), after: after) == Self.three + "172.31.0.0/16 nodes\n")
+    #expect(try follow(page.code("three-brokers"), after: after) == Self.three + "172.31.0.0/16 nodes\n")
   }
 
   @Test func `a group's instances find their volumes, and cluster.sh leaves launching to the group`() throws {
     let setup = """
-      \(try documented("An Auto Scaling group"))
+      \(try page.code("hosted-zone", "init", "render"))
       cat >> profiles/orders.yaml << 'EOF'
       instance: {tags: {'cost center': 'a, "b" \\ it''s $DIRECTORY'}}
       services: {controller: {on: [1, 2, 3]}, broker: }
@@ -124,6 +122,35 @@ import Testing
       head -n 1 log
       """
     #expect(try follow(setup, after: after) == Self.group + "a, \"b\" \\ it's $DIRECTORY\ninstances: 3\n")
+  }
+
+  @Test func `the front page launches a cluster with alarms, and the manual deletes all of it, also in zsh`() throws {
+    let deletion = try MarkdownPage("docs/recover.md").code(
+      "delete-instances",
+      "delete-settings",
+      "delete-records",
+      "delete-zone",
+      "delete-data"
+    )
+    let after = """
+      cfn-lint output/orders/alarms.yaml
+      count() {
+        for call in 'cloudwatch describe-alarms MetricAlarms' 'sns list-topics Topics' 'autoscaling describe-auto-scaling-groups AutoScalingGroups' \
+          'ec2 describe-volumes Volumes[?Size==`100`]' 'ec2 describe-launch-templates LaunchTemplates' 'iam list-instance-profiles InstanceProfiles' \
+          'route53 list-hosted-zones HostedZones'; do aws ${call% *} --query "length(${call##* })"; done | xargs
+      }
+      aws cloudwatch describe-alarms --state-value ALARM --query 'MetricAlarms[].AlarmName' --output text
+      cat > delete << 'END'
+      \(deletion)END
+      # Without the variables, the commands must select nothing.
+      for shell in bash zsh; do env -u CLUSTER $shell delete &> log || true; done
+      count
+      sed -n '/: Variables/,/: Network/s/^    //p' output/orders/README.md | cat - delete > script
+      zsh -e script
+      count
+      """
+    let found = try follow(MarkdownPage("README.md").code("hosted-zone", "init"), after: after)
+    #expect(found == Self.group + "kafka-orders-broker-1-down\n12 1 1 3 1 1 1\n0 0 0 0 0 0 0\n")
   }
 
   @Test func `without route53, a group gets its DNS records, and status shows its instances that have no volume yet`()
@@ -205,31 +232,31 @@ import Testing
         --security-groups "$(aws ec2 create-security-group --group-name own --description own --query GroupId --output text)"
       kafka-cloud-init render orders
       """
-    let expected = "instances: 1\nvolumes: 1 us-east-1a\nrecords: instance\ngroup: 1 1 1 AZRebalance\nhealthy\n"
+    let expected = "instances: 1\nvolumes: 1 us-east-1a\nrecords: instance\ngroup: 1 1 1 AZRebalance 0 100\nhealthy\n"
     #expect(try follow(setup) == expected)
   }
 
   @Test(.enabled(if: LocalAWS.has("terraform") && LocalAWS.providers != nil, "needs terraform and its AWS provider"))
   func `the Terraform configuration creates the same resources as the commands`() throws {
-    #expect(try follow(documented("An Auto Scaling group"), withTerraform: true) == Self.group)
+    #expect(try follow(page.code("hosted-zone", "init", "render"), withTerraform: true) == Self.group)
   }
 
   @Test func `the committed quickstart launches without a role or a hosted zone, and its deletion keeps the data`()
     throws
   {
-    let blocks = try MarkdownPage("output/quickstart/README.md").blocks.map(\.text)
+    let readme = try MarkdownPage("output/quickstart/README.md")
     let outcome = try #require(LocalAWS.shared).shell(
       """
       export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount())
       ln -s '\(Scratch.checkout.path)/output' .
-      { \(blocks.prefix(3).joined()) } > log
+      { \(try readme.code("Paste", "Launch", "Connect")) } > log
       sed -E 's/lt-[0-9a-f]+/TEMPLATE/; s/^[0-9.]+:/ADDRESS:/' log
       aws ec2 describe-instance-attribute --instance-id $INSTANCE --attribute userData --query UserData.Value --output text |
         base64 --decode | cmp - output/quickstart/broker-1/user-data.yaml
       aws ec2 describe-security-groups --query 'sort(SecurityGroups[].IpPermissions[].FromPort)' --output text --group-ids \
         $(aws ec2 describe-instances --query 'Reservations[].Instances[].SecurityGroups[].GroupId' --output text)
       unset INSTANCE GROUP VPC
-      { \(blocks[blocks.count - 1]) } > log
+      { \(try readme.code("Variables") + MarkdownPage("docs/recover.md").code("delete-instances")) } > log
       aws ec2 describe-volumes --query 'length(Volumes[?Size==`20`])'
       """,
       in: Scratch()
@@ -237,9 +264,8 @@ import Testing
     #expect(outcome.output == "\"TEMPLATE\"\nADDRESS:9092\n8081\t9092\n1\n", "\(outcome.errors)")
   }
 
-  @Test func `the pasted quickstart takes a setting, a domain and a web UI as its README says`() throws {
-    let blocks = try MarkdownPage("output/quickstart/README.md").blocks
-    let change = try #require(blocks.first { $0.section == "Change it" }).text
+  @Test func `the pasted quickstart takes a setting, a domain, a web UI and alarms from cluster.sh`() throws {
+    let launch = try MarkdownPage("output/quickstart/README.md").code("Paste", "Launch", "Connect")
     let scratch = try Scratch()
     try scratch.write("MOUNT=$LAB/node BOOTSTRAP=localhost:29092\n", to: "lab/node/node.env")
     try scratch.write("1\n", to: "lab/brokers")
@@ -253,10 +279,11 @@ import Testing
       curl() { echo 198.51.100.7; }
       export -f curl
       kafka-cloud-init render quickstart > log
-      { \(blocks.prefix(3).map(\.text).joined()) } > log
-      for edit in '/^draft:/d; s/partitions: 3/partitions: 6/' 's/host: kafka-{id}/&.quickstart.internal/' 's/schema-registry:/kafka-ui:/'; do
+      { \(launch) } > log
+      for edit in '/^draft:/d; s/partitions: 3/partitions: 6/' 's/host: kafka-{id}/&.quickstart.internal/' \
+        's/schema-registry:/kafka-ui:/; $a alarms: {email: ops@example.com}'; do
         sed -i "$edit" profiles/quickstart.yaml
-        { \(change) } >> said 2>&1 || { cat said >&2; exit 1; }
+        { kafka-cloud-init render quickstart && output/quickstart/cluster.sh roll; } >> said 2>&1 || { cat said >&2; exit 1; }
       done
       grep -oE '^(Broker 1: restarting|The bootstrap address is now|All brokers are up to date)' said
       grep -o 'cluster.sh ui' output/quickstart/README.md
@@ -272,20 +299,26 @@ import Testing
 
   @Test(.enabled(if: hasTerraform, missingTerraform), arguments: ["text", "gzip"])
   func `the user's own Terraform and CloudFormation deliver the user-data in any form`(form: String) throws {
-    let blocks = try MarkdownPage("docs/paste.md").blocks.filter { $0.section.hasPrefix("In your own") }.map(\.text)
     let scratch = try Scratch()
     let provider = "provider \"aws\" {\n  skip_requesting_account_id = true\n}\n"
-    try scratch.write(provider + blocks[0].replacing("orders-broker-1", with: "own-\(form)"), to: "main.tf")
+    try scratch.write(
+      provider + page.code("terraform").replacing("orders-broker-1", with: "own-\(form)"),
+      to: "main.tf"
+    )
     let outcome = try #require(LocalAWS.shared).shell(
       """
       kafka-cloud-init() { "$PROGRAM" "$@" &> log; }
       kafka-cloud-init init orders --brokers 1 --zones us-east-1a --delivery launch-template
-      sed -i '/^user_data_form/s/text/\(form)/' profiles/orders.yaml
+      sed -i '/^user_data_form/s/text/\(form)/; $a instance: {image: ami-0123456789abcdef0}' profiles/orders.yaml
+      export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount())
       kafka-cloud-init render orders
-      \(blocks[3])
-      AWS_SESSION_TOKEN=administrator terraform apply -auto-approve > log
+      \(try page.code("ci"))
+      terraform_alone init > log
+      AWS_SESSION_TOKEN=administrator terraform_alone apply -auto-approve -var subnet=$(aws ec2 describe-subnets --query 'Subnets[0].SubnetId' --output text) \
+        -var security_group=$(aws ec2 describe-security-groups --query 'SecurityGroups[0].GroupId' --output text) > log
+      aws ec2 describe-instances --filters Name=tag:kafka-broker-id,Values=1 | grep m5.large
       echo '{}' > stack.json
-      \(blocks[1].replacing("orders-broker-1", with: "stack-\(form)"))
+      \(try page.code("cloudformation").replacing("orders-broker-1", with: "stack-\(form)"))
       cfn-lint stack-with-broker.json
       aws cloudformation create-stack --stack-name own-\(form) --template-body file://stack-with-broker.json > log
       for name in own stack; do
@@ -303,7 +336,7 @@ import Testing
     let setup = """
       kafka-cloud-init init orders \(Self.zones) --delivery launch-template --host 'kafka-{id}.acme.com'
       kafka-cloud-init render orders
-      sed -n '/Step 1: /,/Step 4: /s/^    //p' output/orders/README.md | { ! bash -e 2> log; }
+      sed -n '/: Variables/,/: IAM/s/^    //p' output/orders/README.md | { ! bash -e 2> log; }
       grep -q 'no private hosted zone for acme.com' log
       test -z "$(aws route53 list-hosted-zones --query HostedZones --output text)"
       VPC=$(aws ec2 describe-vpcs --query 'Vpcs[0].VpcId' --output text)

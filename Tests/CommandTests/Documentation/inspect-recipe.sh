@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs in the shell of a README's recipe, before its check. Prints what booting nodes would find, and makes them unreachable unless
+# Runs in the shell of a README's recipe, after its steps. Prints what booting nodes would find, and makes them unreachable unless
 # their role allows Systems Manager or port 22 is open. Fails if a launch template has other user-data, or a port is closed.
 # shellcheck disable=SC2016,SC2153  # $Latest is AWS syntax; the recipe sets GROUP, VPC and ZONE
 set -eu
@@ -13,15 +13,15 @@ if [ "${ZONE-}" ]; then
   echo "records: $(query "ResourceRecordSets[?Type=='A'].[ResourceRecords[0].Value]" route53 list-resource-record-sets --hosted-zone-id "$ZONE" |
     while read -r address; do if grep -qw "$address" <<< "$instances"; then echo instance; else echo "$address"; fi; done | xargs)"
 fi
-query "AutoScalingGroups[].['group:', MinSize, MaxSize, length(AvailabilityZones), SuspendedProcesses[0].ProcessName]" \
-  autoscaling describe-auto-scaling-groups | tr '\t' ' '
+query "AutoScalingGroups[].['group:', MinSize, MaxSize, length(AvailabilityZones), SuspendedProcesses[0].ProcessName,
+  InstanceMaintenancePolicy.MinHealthyPercentage, InstanceMaintenancePolicy.MaxHealthyPercentage]" autoscaling describe-auto-scaling-groups | tr '\t' ' '
 open=$(query 'SecurityGroups[].IpPermissions[].FromPort' ec2 describe-security-groups --group-ids "$GROUP")
 ports=$(sed -nE 's/^\| ([0-9]+) \|.*\| (clients|nodes).*/\1/p' output/orders/README.md)
 for port in ${ports:?}; do grep -qw "$port" <<< "$open"; done
 grep -qw 22 <<< "$open" || touch "$LAB/shut"
 for file in output/orders/*/launch-template.json; do
   directory=${file%/*}
-  template=(ec2 describe-launch-template-versions --versions '$Latest' --launch-template-name "${TEMPLATE:-orders-${directory##*/}}")
+  template=(ec2 describe-launch-template-versions --versions '$Latest' --launch-template-name "${OWN_TEMPLATE:-orders-${directory##*/}}")
   query 'LaunchTemplateVersions[0].LaunchTemplateData.UserData' "${template[@]}" | base64 --decode | zcat -f | cmp - "$directory/user-data.yaml"
   grep -q NetworkInterfaces "$file" || test "$(query 'LaunchTemplateVersions[0].LaunchTemplateData.SecurityGroupIds' "${template[@]}")" = "$GROUP"
   profile=$(query 'LaunchTemplateVersions[0].LaunchTemplateData.IamInstanceProfile.Name' "${template[@]}")

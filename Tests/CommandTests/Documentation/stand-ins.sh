@@ -23,7 +23,7 @@ real() { PATH=$real_path command "$@"; }
 export PATH="$PWD/tools"
 command_not_found_handle() { problem "no stand-in for the command $1"; }
 
-for tool in apt cd cp curl docker git journalctl kcat sleep ssh systemctl tar terraform xfs_admin xfs_growfs; do
+for tool in apt cd cp curl docker getent git journalctl kcat nc sleep ssh systemctl tar terraform xfs_admin xfs_growfs; do
   eval "$tool() { :; }"
 done
 
@@ -92,6 +92,7 @@ sudo() {
 
 kafka-node() {
   grep -rqE "^step_$1\(\)|^ +([a-z-]+ \| )*$1( \| [a-z-]+)*\)" "$CHECKOUT/Sources/Bootstrap/Steps" || problem "kafka-node has no command $1"
+  if [ "$1" = status ]; then echo healthy; fi
   # The port differs between clusters, and `tool` supplies the right one.
   [[ $* != *broker:29092* ]] || problem "omit --bootstrap-server from: kafka-node $*"
 }
@@ -99,10 +100,17 @@ kafka-node() {
 # The examples name resources that don't exist, so accept errors from the API, but not from the CLI's own validation.
 aws() {
   local output
+  if [ "$2" = start-session ]; then return; fi
   if [ "$2" = wait ]; then set -- "$@" --generate-cli-skeleton; fi
   if ! output=$(AWS_MAX_ATTEMPTS=1 real aws "$@" 2>&1 < <(echo example)); then
     [[ $output = *"An error occurred ("*") when calling"* || $output = *"Unable to parse response"* ]] || problem "aws $*: $output"
     output=''
   fi
+  # The pages pass these answers on to other calls.
+  case $* in
+    *list-attached-role-policies*) output=arn:aws:iam::123456789012:policy/example ;;
+    *list-resource-record-sets*) output='{"Name": "example", "Type": "A"}' ;;
+    *'SubnetId, PrivateIpAddress'*) output=$(grep -oE 'Zone|SubnetId|Address' <<< "$*" | tr '\n' ' ') ;;
+  esac
   echo "${output:-example}"
 }

@@ -138,11 +138,13 @@ import Testing
     #expect(try scratch.read("output/kraft-dev/broker-1/docker-compose.yml").contains("://kafka-1.example.com:9092"))
   }
 
-  @Test func `the page opens with the copy button and the diagram`() throws {
+  @Test func `the page has the copy button in the step that pastes`() throws {
     let scratch = try Scratch()
     #expect(try scratch.run(["render", "prod"]).status == 0)
-    let opening = try scratch.read("output/prod/index.html").components(separatedBy: "<h2>")[0]
-    #expect(opening.contains("Copy broker-1/user-data.yaml") && opening.contains("<svg"))
+    let step = try scratch.read("output/prod/index.html").components(separatedBy: "<strong>Step").first {
+      $0.contains(": Paste.")
+    }
+    #expect(step?.contains("Copy broker-1/user-data.yaml") == true)
   }
 
   @Test(arguments: [("nodes.zones=[us-east-1a]", false), ("services=[broker, rest-proxy]", true)])

@@ -371,8 +371,8 @@ check_ensemble() {
 is_new_cluster() {
   local count
   count=$(ask_zookeeper | grep -oP 'Node count: \K\d+') || return
-  ((count <= 5)) || IN_CONTAINER='docker exec zookeeper' tool timeout 50 zookeeper-shell \
-    "localhost:$(docker exec zookeeper printenv ZOOKEEPER_CLIENT_PORT)" ls /brokers/topics | grep -xF '[]'
+  ((count <= 5)) || ask_peers tool timeout 50 zookeeper-shell \
+    "zookeeper:$(docker exec zookeeper printenv ZOOKEEPER_CLIENT_PORT)" ls /brokers/topics | grep -xF '[]'
 }
 
 start_docker() {

@@ -121,6 +121,7 @@ Resources:
       LaunchTemplate: {LaunchTemplateId: {Ref: Broker1Template}, Version: {'Fn::GetAtt': [Broker1Template, LatestVersionNumber]}}
       HealthCheckType: EC2
       HealthCheckGracePeriod: 900
+      InstanceMaintenancePolicy: {MinHealthyPercentage: 0, MaxHealthyPercentage: 100}
       Tags: [{Key: kafka-cluster, Value: no-claim, PropagateAtLaunch: false}]
 Outputs:
   BootstrapServers29092:

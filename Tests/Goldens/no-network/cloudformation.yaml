@@ -201,6 +201,7 @@ Resources:
       LaunchTemplate: {LaunchTemplateId: {Ref: Broker1Template}, Version: {'Fn::GetAtt': [Broker1Template, LatestVersionNumber]}}
       HealthCheckType: EC2
       HealthCheckGracePeriod: 900
+      InstanceMaintenancePolicy: {MinHealthyPercentage: 0, MaxHealthyPercentage: 100}
       LifecycleHookSpecificationList:
       - LifecycleHookName: in-service
         LifecycleTransition: autoscaling:EC2_INSTANCE_LAUNCHING

@@ -192,6 +192,7 @@ Resources:
       LaunchTemplate: {LaunchTemplateId: {Ref: BrokersTemplate}, Version: {'Fn::GetAtt': [BrokersTemplate, LatestVersionNumber]}}
       HealthCheckType: EC2
       HealthCheckGracePeriod: 900
+      InstanceMaintenancePolicy: {MinHealthyPercentage: 66, MaxHealthyPercentage: 100}
       LifecycleHookSpecificationList:
       - LifecycleHookName: in-service
         LifecycleTransition: autoscaling:EC2_INSTANCE_LAUNCHING

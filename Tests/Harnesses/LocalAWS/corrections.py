@@ -20,6 +20,7 @@ def install() -> None:
     balance_groups()
     obey_suspension()
     reject_existing_group()
+    release_addresses()
 
 
 def keep_user_data():
@@ -44,10 +45,11 @@ def inherit_source_version() -> None:
     create = LaunchTemplates.create_launch_template_version
 
     def inheriting(self):
-        result = create(self)
-        if source := self._get_param("SourceVersion"):
-            template = self.ec2_backend.get_launch_template_by_name(self._get_param("LaunchTemplateName"))
-            template.versions[-1].data = template.get_version(source).data | template.versions[-1].data
+        if not (source := self._get_param("SourceVersion")):
+            return create(self)
+        template = self.ec2_backend.get_launch_template_by_name(self._get_param("LaunchTemplateName"))
+        inherited, result = template.get_version(source).data, create(self)
+        template.versions[-1].data = inherited | template.versions[-1].data
         return result
 
     LaunchTemplates.create_launch_template_version = inheriting
@@ -267,3 +269,17 @@ def keep_security_group_ids():
         return group
 
     SecurityGroup.update_from_cloudformation_json = classmethod(updated)
+
+
+def release_addresses() -> None:
+    """A private address is released when its instance is terminated (EC2 user guide, "Private IPv4 addresses"); moto keeps it."""
+    from moto.ec2.models.subnets import Subnet
+
+    request = Subnet.request_ip
+
+    def requested(self, ip, instance):
+        if getattr(self._subnet_ips.get(ip), "state", None) == "terminated":
+            del self._subnet_ips[ip]
+        return request(self, ip, instance)
+
+    Subnet.request_ip = requested

@@ -36,6 +36,7 @@ def start_api(directory: str) -> int:
     os.environ["MOTO_DISABLE_GLOBAL_CORS"] = "true"
     with open(os.environ["MOTO_AMIS_PATH"], "w") as images:
         json.dump([{"ami_id": "ami-0123456789abcdef0", "architecture": "x86_64", "root_device_type": "ebs"}], images)
+    import additions
     import change_sets
     import corrections
     import shortcuts
@@ -50,6 +51,7 @@ def start_api(directory: str) -> int:
     shortcuts.install()
     change_sets.install()
     corrections.install()
+    additions.install()
     server = make_server("127.0.0.1", 0, guarded(DomainDispatcherApplication(create_backend_app)), threaded=True)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     return server.port

@@ -33,13 +33,21 @@ struct IngressChangeRule: ChangeRule {
     for index in rules.indices { rules[index].ports.removeAll { port in !closed.contains { $0.port == port } } }
     let authorize = command("authorize", rules.filter { !$0.ports.isEmpty }, in: change)
     var rollout = RolloutSteps()
-    rollout.preparations.append("open port \(formattedList(closed.map { "\($0.port)" })): \(authorize)")
+    let step: String = "open port \(formattedList(closed.map { "\($0.port)" })): \(authorize)"
+    var help: String = "before you update a node, run: \(authorize)"
+    if change.cluster.createsSecurityGroup {
+      rollout.addUnlessRolling(step, to: \.preparations, byHand: .port)
+      help =
+        "`\(change.before.script) roll` opens \(closed.count == 1 ? "it" : "them"); or follow \(Procedure.port.reference)"
+    } else {
+      rollout.preparations.append(step)
+    }
     diagnostics.warning(
       .closedPort,
       "\(closed.count == 1 ? "port" : "ports") \(formattedList(closed.map { "\($0.port) (\($0.purpose))" })) may be closed in the security "
         + "group of the instances",
       at: change.cluster.location,
-      help: "before you update a node, run: \(authorize)"
+      help: help
     )
     return rollout
   }
@@ -59,7 +67,7 @@ struct IngressChangeRule: ChangeRule {
     )
     if gone.isEmpty && added.isEmpty { return .none }
     var rollout = RolloutSteps()
-    rollout.preparations += added
+    for step: String in added { rollout.addUnlessRolling(step, to: \.preparations, byHand: .port) }
     rollout.ends += gone
     diagnostics.warning(
       .rangesChanged,

@@ -20,7 +20,11 @@ struct InstanceProfileRule: ChangeRule {
     var rollout = RolloutSteps()
     if usesAWSCLI {
       // Create the roles first: an instance fails to launch if its instance profile doesn't exist.
-      rollout.firstPreparations.append("`\(change.before.script) launch` creates the roles")
+      rollout.addUnlessRolling(
+        "`\(change.before.script) launch` creates the roles",
+        to: \.firstPreparations,
+        byHand: .role
+      )
     }
     guard let old = change.before.instanceProfile else {
       if !usesAWSCLI { return rollout }
@@ -28,7 +32,8 @@ struct InstanceProfileRule: ChangeRule {
         .instanceProfileChanged,
         "new instances need instance profile `\(new)`, which doesn't exist yet",
         at: change.cluster.location,
-        help: "run `\(change.before.script) launch` before any instance is replaced"
+        help:
+          "`\(change.before.script) launch` or `roll` creates it; or follow \(Procedure.role.reference) before any instance is replaced"
       )
       return rollout
     }

@@ -25,7 +25,11 @@ struct ManagedPolicyRule: ChangeRule {
     }
     var rollout = RolloutSteps()
     if !new.allSatisfy(old.contains) {
-      rollout.firstPreparations.append("`\(change.before.script) launch` attaches the new policies")
+      rollout.addUnlessRolling(
+        "`\(change.before.script) launch` attaches the new policies",
+        to: \.firstPreparations,
+        byHand: .role
+      )
     }
     let boundary: String? = manifest.text("permissions_boundary")
     if change.cluster.permissionsBoundary == nil, let boundary {
@@ -36,7 +40,11 @@ struct ManagedPolicyRule: ChangeRule {
         help: "for each role, run `aws iam delete-role-permissions-boundary --role-name ROLE`"
       )
     } else if boundary != change.cluster.permissionsBoundary {
-      rollout.firstPreparations.append("`\(change.before.script) launch` sets the permissions boundary")
+      rollout.addUnlessRolling(
+        "`\(change.before.script) launch` sets the permissions boundary",
+        to: \.firstPreparations,
+        byHand: .role
+      )
     }
     return rollout
   }

@@ -48,12 +48,12 @@ struct ClusterIDRule: ChangeRule {
     } else if let new = change.cluster.explicitClusterID?.value {
       // Ask the user to tag the existing instances and volumes, because the `claim` boot step and `cluster.sh` look them up by tag.
       let step = "tag the existing instances and volumes: \(tagging(with: new, in: change))"
-      rollout.preparations.append(step)
+      rollout.addUnlessRolling(step, to: \.preparations, byHand: .instanceSettings)
       diagnostics.warning(
         .clusterIDTag,
         "the existing instances and data volumes lack the tag `\(Tag.clusterIDKey)`. After this change, they are looked up by that tag",
         at: location,
-        help: "first \(step)"
+        help: "unless you use `cluster.sh roll`, first \(step)"
       )
     }
     return rollout

@@ -53,7 +53,11 @@ struct DataVolumeRule: ChangeRule {
     let differs = kept.compactMap(\.performance).contains { $0 != performance }
     if !grows && !differs { return .none }
     var rollout = RolloutSteps()
-    rollout.ends.append("`\(change.before.script) launch` modifies the data volumes")
+    rollout.addUnlessRolling(
+      "`\(change.before.script) launch` modifies the data volumes",
+      to: \.ends,
+      byHand: .largerDisks
+    )
     // Skip the warning if Terraform or CloudFormation manages the volumes, because those tools apply the new settings.
     // `launch` then only has to grow the file systems.
     if !kept.contains(where: { $0.performance != nil }) { return rollout }
@@ -61,7 +65,7 @@ struct DataVolumeRule: ChangeRule {
       .volumeKept,
       "the existing data volumes keep their old settings until they are modified, even on new instances",
       at: volume.size.location ?? volume.type.location ?? change.cluster.location,
-      help: "run `\(change.before.script) launch` to modify the volumes"
+      help: "`\(change.before.script) launch` or `roll` modifies them; or follow \(Procedure.largerDisks.reference)"
     )
     return rollout
   }

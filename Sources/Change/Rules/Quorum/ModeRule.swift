@@ -24,7 +24,7 @@ struct ModeRule: ChangeRule, Rule {
         message,
         at: change.releaseLocation,
         help: change.oldNode.mode == .kraft
-          ? "stay on KRaft; Kafka can't migrate back to ZooKeeper" : "follow the migration steps in docs/change.md",
+          ? "stay on KRaft; Kafka can't migrate back to ZooKeeper" : "follow the migration steps in docs/upgrade.md",
         notes: [note]
       )
       return

@@ -49,9 +49,13 @@ struct ListenerSecurityRule: ChangeRule {
     }
     var rollout = RolloutSteps()
     if !change.oldNode.isSecured, change.cluster.sharesCA {
-      rollout.preparations.append(
+      let step: String =
         "create the cluster's certificate authority (CA), as described in \(change.before.directory)/README.md"
-      )
+      if change.securingStage != nil, change.cluster.security?.parameter != nil {
+        rollout.addUnlessRolling(step, to: \.preparations, byHand: .securing)
+      } else {
+        rollout.preparations.append(step)
+      }
     }
     if change.oldNode.isSecured && !change.cluster.isSecured
       && !change.oldNode.protocols.values.contains(SecurityProtocol.plaintext.rawValue)

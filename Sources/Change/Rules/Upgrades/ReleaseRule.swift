@@ -19,7 +19,7 @@ struct ReleaseRule: ChangeRule {
         .unknownEarlierRelease,
         "cannot determine the current release from \(change.before.directory), so the upgrade path is not checked",
         at: change.releaseLocation,
-        help: "follow the upgrade steps in docs/change.md"
+        help: "follow the upgrade steps in docs/upgrade.md"
       )
       return .none
     }
@@ -67,7 +67,7 @@ struct ReleaseRule: ChangeRule {
         .releaseChange,
         "this upgrades \(change.before.directory) from release \(release.version) to \(target.version)",
         at: change.releaseLocation,
-        help: "follow the numbered steps; docs/change.md explains them",
+        help: "follow the numbered steps; docs/upgrade.md explains them",
         notes: [note]
       )
     }

@@ -54,7 +54,8 @@ struct ScriptMistake {
         "curl\(then)(-u|--user) ?[^ :]+:\(value)",
         #"echo (-n )?\#(value)[^|$]*\|.*(chpasswd|--password-stdin|passwd --stdin)"#,
       ],
-      except: #"--(disabled|no|ask|with)-\#(name)|\#(name)[ =:"']+(arn:|(dis|en)abled|required)|chpasswd -e|secret=.?[a-z-]+/[a-z/_-]+.?$"#
+      except:
+        #"--(disabled|no|ask|with)-\#(name)|\#(name)[ =:"']+(arn:|(dis|en)abled|required)|chpasswd -e|secret=.?[a-z-]+/[a-z/_-]+.?$"#
     )
   }
 

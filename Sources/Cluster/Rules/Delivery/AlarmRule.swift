@@ -14,12 +14,13 @@ extension Diagnostic.ID {
 struct AlarmRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let alarms = context.profile.alarms else { return }
-    if !context.cluster.tracksResources {
+    let count: Int = Alarm.all(of: context.cluster).count
+    if !context.cluster.tracksResources && count > AlarmStack.maxAlarmCount {
       diagnostics.error(
         .noAlarms,
-        "`alarms` needs Terraform or CloudFormation, but `delivery` has neither",
+        "the cluster needs \(count) alarms, but a CloudFormation stack holds only \(AlarmStack.maxAlarmCount)",
         at: alarms.location,
-        help: "write `delivery: [cloudformation]` or `delivery: [terraform]`, or remove `alarms`"
+        help: "remove `alarms`, and use `metrics` instead"
       )
     }
     if let topic = alarms.topic, alarms.email != nil {

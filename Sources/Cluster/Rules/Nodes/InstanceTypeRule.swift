@@ -46,14 +46,14 @@ struct InstanceTypeRule: Rule {
       let example = memory < 1024 ? "\(memory)m" : "\(memory / 1024)g"
       diagnostics.error(
         .unknownInstanceType,
-        "cannot determine the memory of unknown instance type `\(pattern.instanceType.value)`",
+        "`\(pattern.instanceType.value)` is not in the catalog of instance types, so its memory is unknown",
         at: pattern.instanceType.location,
         help: diagnostics.nearest(
           to: pattern.instanceType.value,
           in: InstanceType.sizes(of: String(pattern.instanceType.value.prefix(before: "."))).map(\.name),
           at: pattern.instanceType.location
         ).map { "did you mean `\($0)`? If not, set its memory, such as `instance: {memory: \(example)}`" }
-          ?? "set its memory, such as `instance: {memory: \(example)}`"
+          ?? "use a current type, such as t3.medium; or look up its memory, and set it in this form: `instance: {memory: \(example)}`"
       )
     }
     if let type, let asked = pattern.memory ?? context.profile.instance.memory?.value, asked > type.memory {

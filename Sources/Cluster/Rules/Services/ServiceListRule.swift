@@ -10,7 +10,7 @@ extension Diagnostic.ID {
   package static let licensedService: Self = .init("licensed-service", needs: ["release"])
   static let missingService: Self = .init("missing-service", needs: ["release", "services"])
   static let needsZooKeeper: Self = .init("needs-zookeeper", needs: ["release", "services"])
-  static let noZooKeeper: Self = .init("no-zookeeper", needs: ["release"])
+  package static let noZooKeeper: Self = .init("no-zookeeper", needs: ["release"])
   static let ownServiceKey: Self = .init("own-service-key")
   static let twoModes: Self = .init("two-modes", needs: ["release", "migration"])
   static let unknownService: Self = .init("unknown-service", needs: ["release"])

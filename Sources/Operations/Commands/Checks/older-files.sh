@@ -18,7 +18,12 @@ plan_risks() {
 # Whoever rendered over the deployed files has seen the change in render's warnings. Other files may undo a change that nobody here has seen.
 plan_older_files() {
   if [ ! -e "$scratch/plan/risky" ] || are_files_current; then return; fi
-  plan_step "These files are not based on what is deployed, so they may undo somebody else's change. Did you run git pull?"
+  if are_files_known_to_be_old; then
+    plan_step "These files are not based on what is deployed, so they may undo somebody else's change. Did you run git pull?"
+  else
+    plan_step "These files do not record what they were rendered over, so they may undo somebody else's change."
+    if [ ! -t 0 ]; then return; fi
+  fi
   plan_question "The plan can lose data or widen access. Apply it from these files?"
 }
 
@@ -27,11 +32,7 @@ was_rendered_here() { [[ " $EARLIER_USER_DATA " = *" $1 "* ]]; }
 
 are_files_current() {
   local broker=${BROKERS%% *} hash
-  is_user_data_descended "$broker" || return
-  if [ "${deployed_template-}" ]; then
-    hash=$(hash_text <<< "$deployed_template")
-    [ "$hash" = "$(hash_text < cloudformation.yaml)" ] || was_rendered_here "$hash" || return
-  fi
+  is_user_data_descended "$broker" && is_template_descended || return
   # plan_compose_changes has saved the file that runs, which somebody may have installed by hand.
   if [ -s "$scratch/compose-$broker" ]; then
     hash=$(hash_text < "$scratch/compose-$broker")
@@ -39,20 +40,46 @@ are_files_current() {
   fi
 }
 
+# For files that are not current. Those of a job that renders into an empty directory have no history, and no launched-in either.
+are_files_known_to_be_old() {
+  if [ "$EARLIER_USER_DATA" ] && ! was_rendered_here unrecorded; then return; fi
+  grep -qs ^up launched-in || return
+  if [ -z "$EARLIER_USER_DATA" ] && ! is_template_descended; then return; fi
+  ! is_user_data_descended "${BROKERS%% *}" && was_ever_deployed "${BROKERS%% *}"
+}
+
+is_template_descended() {
+  local hash
+  if [ -z "${deployed_template-}" ]; then return; fi
+  hash=$(hash_template <<< "$deployed_template")
+  [ "$hash" = "$(hash_template < cloudformation.yaml)" ] || was_rendered_here "$hash"
+}
+
+# GetTemplate returns ? for each character outside ASCII (aws-cloudformation/cloudformation-coverage-roadmap#814).
+hash_template() { LC_ALL=C tr -d '\200-\277' | LC_ALL=C tr '\300-\377' '[?*]' | hash_text; }
+
 # is_user_data_descended BROKER: whether its launch template has the rendered user-data, or user-data that this was rendered over.
 is_user_data_descended() {
-  local template version own deployed versions data
+  local own deployed
   own=$(hash_user_data < "$(node "$1" directory)/user-data.yaml")
   deployed=$(deployed_user_data "$1" | hash_user_data) || exit
   if [ "$deployed" = "$own" ]; then return; fi
   was_rendered_here "$deployed" || return
-  if was_rendered_here "$own"; then return; fi
   # The files look like the next step. But if an earlier version has them, somebody has deployed them and gone back since.
-  read -r template version <<< "$(next_template "$1")"
-  versions=$(describe_template "$template" '' 'LaunchTemplateData.[UserData]') || exit
+  was_rendered_here "$own" || ! was_ever_deployed "$1"
+}
+
+# was_ever_deployed BROKER: whether any version of its launch template has the rendered user-data.
+was_ever_deployed() {
+  local own row versions data
+  own=$(hash_user_data < "$(node "$1" directory)/user-data.yaml")
+  row=$(next_template "$1") || exit
+  [ "$row" ] || return
+  versions=$(describe_template "${row%%[[:space:]]*}" '' 'LaunchTemplateData.[UserData]') || exit
   for data in $versions; do
-    [ "$(decode_user_data <<< "$data" | hash_user_data)" != "$own" ] || return
+    if [ "$(decode_user_data <<< "$data" | hash_user_data)" = "$own" ]; then return; fi
   done
+  return 1
 }
 
 # deployed_user_data BROKER: prints what its next instance would get, or nothing if it has no launch template.

@@ -32,6 +32,7 @@ plan_deploy() {
   plan_volumes
   plan_groups
   plan_backup
+  if [[ $ALARMS && -z $INSTANCES ]]; then plan_step "The alarms are not part of this plan. Deploy them afterwards, as README.md shows."; fi
 }
 
 plan_restore_deploy() { plan_launch_resources; }
@@ -66,6 +67,7 @@ plan_destroy() {
   for template in $templates; do plan_action delete "$template" "Delete the launch template $template."; done
   plan_role_removal
   plan_backup_removal
+  if [ "$ALARMS" ]; then plan_step "The alarms stay, and will fire. Delete their stack, as README.md shows."; fi
 }
 
 # destroy INSTANCES

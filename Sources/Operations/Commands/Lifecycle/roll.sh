@@ -146,7 +146,7 @@ rollback_advice() {
   fi
   local undo='revert the profile'
   if [[ $STAGE_NAME = upgrade-release && $REQUIRES = *metadata:kraft* ]] && ! is_stage 'done'; then
-    echo "The roll stopped at broker $1; check $self status. Fix that broker and run $self roll again, or see \"Abandon an upgrade\" in docs/change.md."
+    echo "The roll stopped at broker $1; check $self status. Fix that broker and run $self roll again, or see \"Abandon an upgrade\" in docs/upgrade.md."
     return
   fi
   if [ "$new_image" ]; then undo="set instance.image to $(instances image "broker=$1" | first) in the profile"; fi
@@ -198,7 +198,7 @@ check_same_quorum() {
   if is_changing_quorum; then return; fi
   [ "$(sed 1,2d <<< "$2" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
     fail "roll cannot change the ZooKeeper servers or KRaft voters that broker $1 uses. Follow the steps that render printed" \
-      "(docs/change.md)."
+      "(docs/upgrade.md)."
 }
 
 # Prints the quorum settings without ports, which `security` changes. A sole voter may change its host name, because no other voter uses it.

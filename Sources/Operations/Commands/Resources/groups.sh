@@ -28,6 +28,9 @@ plan_groups() {
     current=$(describe_group "$group" '[MinSize, MaxSize, DesiredCapacity, VPCZoneIdentifier]')
     current=$(list_changes "$(group_settings $current)" "$(group_settings "$size" "$size" "$size" "$subnets")")
     if [ "$current" ]; then plan_step "Update the Auto Scaling group $group: $current."; fi
+    current=$(describe_group "$group" '[InstanceMaintenancePolicy.MinHealthyPercentage, InstanceMaintenancePolicy.MaxHealthyPercentage]')
+    [ "${current/$'\t'/,}" = "$(maintenance_policy "$group" | tr -dc 0-9,)" ] ||
+      plan_step "Give the Auto Scaling group $group an instance maintenance policy that terminates before it launches."
     plan_rebalancing "$group"
     own_groups="$own_groups $group"
   done < <(grep . <<< "$SCALING_GROUPS")
@@ -42,10 +45,23 @@ make_groups() {
       aws autoscaling update-auto-scaling-group --auto-scaling-group-name "$group" --min-size "$size" --max-size "$size" \
         --desired-capacity "$size" --vpc-zone-identifier "$subnets"
     else
-      aws autoscaling create-auto-scaling-group --cli-input-json "file://autoscaling/$group.json"
+      sed '/"InstanceMaintenancePolicy"/,/}/d' "autoscaling/$group.json" > "$scratch/$group.json"
+      aws autoscaling create-auto-scaling-group --cli-input-json "file://$scratch/$group.json"
     fi
+    set_maintenance_policy "$group"
     suspend_rebalancing "$group"
   done < <(grep . <<< "$SCALING_GROUPS")
+}
+
+maintenance_policy() { echo "{$(grep HealthyPercentage "autoscaling/$1.json")}"; }
+
+# This is a call of its own, because an AWS CLI from before November 2023, such as Debian 12's, rejects the option.
+set_maintenance_policy() {
+  local error
+  error=$(aws autoscaling update-auto-scaling-group --auto-scaling-group-name "$1" \
+    --instance-maintenance-policy "$(maintenance_policy "$1")" 2>&1) && return
+  [[ $error = *'Unknown options'* ]] || fail "$(grep . <<< "$error")"
+  log "Warning: this AWS CLI is too old to set the instance maintenance policy of $1. Update it, and run $self launch again."
 }
 
 plan_group_removal() {

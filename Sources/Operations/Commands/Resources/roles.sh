@@ -1,5 +1,5 @@
 # Creates and deletes IAM roles.
-# Sets `partition`.
+# Sets `partition` and `has_new_role`.
 plan_roles() {
   local policy role deployed
   if [ -z "$ROLE_POLICIES" ]; then return; fi
@@ -14,6 +14,7 @@ plan_roles() {
       plan_policy_risks "$deployed"
     else
       plan_step "Create the IAM role and instance profile $role, with the policy $policy."
+      has_new_role=yes
     fi
     plan_boundary "$role"
     if [ "$POLICIES" ]; then plan_step "Attach to the IAM role $role: $POLICIES"; fi
@@ -59,7 +60,7 @@ make_roles() {
     ignore_error LimitExceeded aws iam add-role-to-instance-profile --instance-profile-name "$role" --role-name "$role"
   done
   # Wait for new roles to become visible to EC2.
-  if [ -z "$INSTANCES" ]; then sleep 15; fi
+  if [[ -z $INSTANCES || ${has_new_role-} ]]; then sleep 15; fi
 }
 
 print_policy() { sed "s/:\*:ACCOUNT:/:$REGION:ACCOUNT:/; s/:ACCOUNT:/:$ACCOUNT:/; s/arn:aws:/arn:$partition:/" "$1"; }

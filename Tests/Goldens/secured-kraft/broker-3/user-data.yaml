@@ -1,5 +1,9 @@
 #cloud-config
 # kafka-cloud-init: broker 3 of secured-kraft, kafka-3.example.internal, launch d8a42f16
+# Troubleshooting: sudo kafka-node status
+# Requires an existing data volume with the tags kafka-cluster=secured-kraft kafka-broker-id=3
+# Requires the IAM role of instance profile kafka-secured-kraft-broker-3.
+# Requires the bundle in Parameter Store.
 # Paste the gzip file instead.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
@@ -38,6 +42,61 @@ write_files:
     PEERS='kafka-1.example.internal:29094,kafka-2.example.internal:29094 --command-config /etc/kafka/secrets/client.properties'
     PEER_VOTERS='kafka-1.example.internal:9095,kafka-2.example.internal:9095'
     QUORUM='3'
+- path: /etc/systemd/system/kafka-node.service
+  content: |
+    [Unit]
+    After=docker.service
+    Wants=kafka-node-boot.service
+    [Service]
+    RemainAfterExit=yes
+    ExecStop=-/usr/sbin/kafka-node stop_containers
+    TimeoutStopSec=10min
+    [Install]
+    WantedBy=multi-user.target
+- path: /etc/systemd/system/kafka-node-boot.service
+  content: |
+    [Unit]
+    After=kafka-node.service
+    PartOf=kafka-node.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node service
+    RemainAfterExit=yes
+    Restart=on-failure
+    StandardOutput=journal+console
+    EnvironmentFile=-/etc/environment
+- path: /etc/systemd/system/docker.service.d/kafka-node.conf
+  content: |
+    [Unit]
+    RequiresMountsFor=/data
+    [Service]
+    ExecStartPre=/usr/sbin/kafka-node check_volume
+    ExecStartPre=-/usr/sbin/kafka-node guard
+- path: /etc/docker/daemon.json
+  content: |
+    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
+- path: /etc/systemd/system/kafka-node-renewal.service
+  content: |
+    [Service]
+    Type=oneshot
+    ExecStart=/usr/sbin/kafka-node renewal
+    EnvironmentFile=-/etc/environment
+- path: /etc/systemd/system/kafka-node-renewal.timer
+  content: |
+    [Timer]
+    OnCalendar=daily
+    RandomizedDelaySec=12h
+    [Install]
+    WantedBy=timers.target
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
@@ -45,4 +104,7 @@ write_files:
 - path: /etc/kafka-node/support.sh
   (support.sh)
 runcmd:
-- kafka-node units
+- systemctl enable kafka-node
+- systemctl try-restart docker
+- systemctl start kafka-node
+- systemctl enable --now kafka-node-renewal.timer

@@ -4,7 +4,7 @@ import contextlib
 import re
 import threading
 
-from . import checks, local_api
+from . import checks, local_api, manual
 from .clusters import check_cluster, check_return, write_more
 from .machine import Failed
 from .network import REGION, SLOTS
@@ -13,44 +13,44 @@ from .profile import replaced
 from .runner import Skipped, scenario
 
 
-def recipe(readme: str) -> str:
-    """The commands of the README's steps before the check, which needs Systems Manager."""
-    return "".join(re.findall(r"^    (.*\n)", re.split(r"\*\*Step \d+: (?:Network|Check)\.", readme)[1], re.M))
-
-
 class Account:
     """An AWS account with the recipe's resources. Its attachments and DNS records take effect in the lab."""
 
     def __init__(self, lab):
         if not local_api.MOTO:
             raise Skipped(local_api.MISSING)
-        self.lab, self.directory, files = lab, lab.profile.folder.parent, lab.profile.folder / "asg"
-        self.api = local_api.LocalAPI(self.directory / "api", REGION, "asg")
+        self.lab, self.directory, self.readme = lab, lab.profile.folder.parent, lab.profile.folder / lab.profile.name / "README.md"
+        self.api = local_api.LocalAPI(self.directory / "api", REGION, lab.profile.name)
         lab.internet.aws_port = self.api.port
         vpc = self.api.aws("ec2 describe-vpcs", "Vpcs[0].VpcId")
-        self.zone = self.api.aws(f"route53 create-hosted-zone --name example.internal --caller-reference asg --vpc VPCRegion={REGION},VPCId={vpc} "
-                                 "--hosted-zone-config PrivateZone=true", "HostedZone.Id").rpartition("/")[2]
-        self.placeholder = lab.profile.nodes[0].HOSTED_ZONE
-        for path in (files / "README.md", files / "iam/policy.json"):
+        self.placeholder, self.volumes = lab.profile.nodes[0].environment.get("HOSTED_ZONE"), {}
+        self.zone = self.placeholder and self.api.aws(
+            f"route53 create-hosted-zone --name example.internal --caller-reference asg --vpc VPCRegion={REGION},VPCId={vpc} "
+            "--hosted-zone-config PrivateZone=true", "HostedZone.Id").rpartition("/")[2]
+        self.prepare_files()
+        # The recipe waits for IAM to propagate the role, which is immediate here.
+        self.shell("sleep() { :; }\n" + manual.launch(self.readme.read_text()))
+
+    def prepare_files(self) -> None:
+        for path in (self.readme, self.readme.parent / "iam/policy.json"):
             path.write_text(path.read_text().replace(self.placeholder, self.zone))
         # moto has none of AWS's images.
-        template = files / "brokers/launch-template.json"
+        template = self.readme.parent / "brokers/launch-template.json"
         template.write_text(re.sub(r'resolve:ssm:[^"]+', local_api.IMAGE, template.read_text()))
-        # The recipe waits for IAM to propagate the role, which is immediate here.
-        self.shell("sleep() { :; }\n" + recipe((files / "README.md").read_text()))
-        rows = self.api.rows("ec2 describe-volumes --filters Name=tag-key,Values=kafka-broker-id", "Volumes[].[VolumeId]")
-        self.volumes = {volume: lab.volume(id=volume) for (volume,) in rows}
 
     def shell(self, commands: str) -> str:
         return sh("bash", "-euo", "pipefail", "-c", commands, cwd=self.directory, env=self.api.environment).strip()
 
-    def start(self, node, slot):
-        """Starts a machine as the group's instance in the node's zone. The node must then find out that it is this broker."""
-        instance = self.api.aws("ec2 describe-instances --filters Name=instance-state-name,Values=running",
-                                f"Reservations[].Instances[?Placement.AvailabilityZone=='{node.zone}'][].InstanceId")
+    def user_data(self, node, instance: str) -> bytes:
         encoded = self.api.aws(f"ec2 describe-instance-attribute --instance-id {instance} --attribute userData", "UserData.Value")
-        user_data = replaced(node.for_lab(base64.b64decode(encoded)), self.placeholder.encode(), self.zone.encode())
-        machine = self.lab.machine(node, slot, user_data, cpus=1, has_record=False)
+        user_data = node.for_lab(base64.b64decode(encoded))
+        return replaced(user_data, self.placeholder.encode(), self.zone.encode()) if self.placeholder else user_data
+
+    def start(self, node, slot, instance=None):
+        """Starts a machine as an instance, by default the group's in the node's zone. The node must then find out that it is this broker."""
+        instance = instance or self.api.aws("ec2 describe-instances --filters Name=instance-state-name,Values=running",
+                                            f"Reservations[].Instances[?Placement.AvailabilityZone=='{node.zone}'][].InstanceId")
+        machine = self.lab.machine(node, slot, self.user_data(node, instance), cpus=1, has_record=False)
         machine.new_instance(instance)
         self.lab.internet.aws_callers[machine.address] = f"node|{self.api.lab}/denied-calls|{instance}"
         machine.power_on()
@@ -92,10 +92,13 @@ class Account:
             if self.api.denials:
                 machine.kill()
             elif machine.instance_id in attached and not machine.volumes:
-                volume = self.volumes[attached[machine.instance_id]]
+                id = attached[machine.instance_id]
+                volume = self.volumes[id] = self.volumes.get(id) or self.lab.volume(id=id)
                 # In QEMU, the guest's `nvme` derives the device name from the serial, which the local API chose at random.
                 machine.out(f"sed -i 's/vol0f[*]/{volume.serial}/' /usr/local/sbin/nvme")
                 machine.attach(volume)
+        if not self.zone:
+            return
         records = self.api.rows(f"route53 list-resource-record-sets --hosted-zone-id {self.zone}", "ResourceRecordSets[?Type=='A'].[Name, ResourceRecords[0].Value]")
         self.lab.network.resolve({name.rstrip("."): address for name, address in records})
 

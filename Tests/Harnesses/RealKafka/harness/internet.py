@@ -24,7 +24,7 @@ REGISTRIES = ("registry-1.docker.io", "auth.docker.io", "index.docker.io", "ghcr
 # The Parameter Store endpoint for the region that the metadata service reports.
 SYSTEMS_MANAGER = f"ssm.{REGION}.amazonaws.com"
 # The endpoints that a node calls to claim a volume and to write its DNS record.
-AWS = (f"ec2.{REGION}.amazonaws.com", "route53.amazonaws.com")
+AWS = (f"ec2.{REGION}.amazonaws.com", f"monitoring.{REGION}.amazonaws.com", "route53.amazonaws.com")
 PROXY_PORT = 3128
 MEDIA_TYPE = "application/vnd.docker."
 

@@ -3,14 +3,14 @@ import base64
 import gzip
 import json
 import random
-import re
 import textwrap
 
 import yaml
 
-from . import checks, network, places, security
+from . import checks, manual, network, places, security
 from .authority import shared_authority
 from .clusters import check_cluster, start_nodes
+from .kafka import Client
 from .profile import settings
 from .runner import scenario
 from .scenarios import first_boot, replaced_instance
@@ -70,7 +70,7 @@ def bundled(lab):
 
 def documented_proxy():
     """The manual's recipe, without the address of instance metadata, which the boot steps must reach directly anyway."""
-    block = re.search(r"## Use a proxy.*?```yaml\n(.*?)```", (places.checkout / "docs/cloud-config.md").read_text(), re.S)[1]
+    block = manual.block("docs/cloud-config.md", "proxy")
     return json.dumps(yaml.safe_load(block.replace("proxy.example.internal", network.INTERNET).replace("169.254.169.254,", ""))["cloud_config"])
 
 
@@ -89,3 +89,20 @@ for name, profile, services in [("secured-dev", "kraft-dev", ["broker"]), ("secu
     scenario(f"{name}-replaced", "after a replacement on the same volume, existing client credentials still work", after=name)(replaced_instance)
 scenario("secured-prod", "three nodes wait for their CA, form a quorum over TLS and reject unauthorized clients", profile="kraft-prod",
          options=secured_options("broker"))(secured_cluster)
+
+
+@scenario("secured-manual", "a client connects with the certificate, password and settings that the manual describes; a user is added by hand", profile="kraft-dev",
+          options=settings("security={}", "listeners=[{name: CLIENT, port: 9094}]", "services=[broker]"))
+def documented_client(lab):
+    (machine,) = start_nodes(lab)
+    machine.wait_for_boot()
+    certificate, _, password = machine.out(manual.block("docs/use.md", "credentials")).rpartition("client ")
+    (lab.folder / "ca.pem").write_text(certificate)
+    text = manual.block("docs/use.md", "java-client").replace("kafka-1.orders.internal", machine.node.host).replace("ca.pem", f"{lab.folder}/ca.pem")
+    (lab.folder / "client.properties").write_text(text.replace("PASSWORD", password))
+    checks.expect(Client(lab.profile.release, machine.node.bootstrap, lab.folder / "client.properties").takes_a_record("first"), True, "a record")
+    lab.profile.render(*lab.profile.arguments[1:], *settings("security.users.shop=[{topic: first}]"))
+    machine.out(places.sh("bash", "-c", manual.block("docs/secure.md", "print-acls").replace("orders", lab.profile.name), cwd=lab.profile.folder.parent))
+    password = machine.out(manual.block("docs/secure.md", "apply-acls") + manual.block("docs/secure.md", "new-password")).rpartition("shop ")[2]
+    (lab.folder / "shop.properties").write_text(text.replace('"client"', '"shop"').replace("PASSWORD", password))
+    Client(lab.profile.release, machine.node.bootstrap, lab.folder / "shop.properties").write("first", 1)

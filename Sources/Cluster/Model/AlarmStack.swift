@@ -1,0 +1,33 @@
+import Services
+import Text
+
+/// The CloudFormation stack that holds the alarms of a cluster that is launched with the AWS CLI or the console.
+package struct AlarmStack: Sendable {
+  /// The template's path in the output directory.
+  package static let path: String = "alarms.yaml"
+  /// A stack has at most 500 resources (AWS CloudFormation user guide, "Quotas"), one of which is the SNS topic.
+  static let maxAlarmCount: Int = 499
+  /// With more brokers, the template can exceed the 51,200 bytes that CloudFormation accepts without S3.
+  private static let maxInlineBrokerCount: Int = 15
+
+  private let cluster: Cluster
+
+  package init(of cluster: Cluster) { self.cluster = cluster }
+
+  /// With `alarms` as a suffix, the name could be that of another cluster's stack.
+  private var options: String {
+    "--stack-name alarms-\(cluster.stackName)\(cluster.region.map { " --region \($0)" } ?? "")"
+  }
+
+  package func deployCommand(in directory: String) -> String {
+    "aws cloudformation deploy \(options) --template-file \("\(directory)/\(Self.path)".shellQuotedIfNeeded)"
+      + (cluster.nodes.count > Self.maxInlineBrokerCount ? " --s3-bucket YOUR_BUCKET" : "")
+  }
+
+  package var deleteCommand: String { "aws cloudformation delete-stack \(options)" }
+}
+
+extension Cluster {
+  /// Nil without `alarms`, and if only the cluster's own stack or module creates them.
+  package var alarmStack: AlarmStack? { alarmReceiver != nil && usesAWSCLI ? AlarmStack(of: self) : nil }
+}

@@ -1,0 +1,47 @@
+import Catalog
+package import Diagnostics
+import Services
+
+/// Notes about a profile that is valid, but probably incomplete.
+extension Cluster {
+  /// Suggests a `cluster_id` for a profile that has none.
+  package func suggestID(into diagnostics: inout DiagnosticCollector) {
+    if explicitClusterID != nil { return }
+    // If a KRaft cluster is already running, suggest its current id. The id can't change once the storage is formatted.
+    let running = metadata.id.map { "if the cluster is already running, add `cluster_id: \($0)`; otherwise " } ?? ""
+    // The letters give it the form of an id from Kafka; see `isKafkaUUID`.
+    let command: String = "echo $(openssl rand -hex 4)QAC$(openssl rand -hex 5)A"
+    diagnostics.note(
+      .noClusterID,
+      "the cluster has no `cluster_id`, so its data volumes can't be told apart from those of another cluster with the same name",
+      at: location,
+      help: "\(running)set `cluster_id` to the output of `\(command)`"
+    )
+  }
+
+  /// Suggests `alarms` for a secured cluster, whose brokers stop working when their certificates expire.
+  package func suggestAlarms(into diagnostics: inout DiagnosticCollector) {
+    guard let security, alarmReceiver == nil else { return }
+    diagnostics.note(
+      .securedWithoutAlarms,
+      "the cluster has no `alarms`, so no alarm fires if certificate renewal fails, and Kafka stops when the certificates expire",
+      at: security.location,
+      help: "add `alarms: {email: ops@example.com}`; or schedule `cluster.sh status`, which fails in that case"
+    )
+  }
+
+  /// Suggests a consumer group for each user who may read a topic, but join no group.
+  package func suggestConsumerGroups(into diagnostics: inout DiagnosticCollector) {
+    for user in security?.users ?? [] where !user.acls.contains(where: { $0.resource == .group }) {
+      guard
+        user.acls.contains(where: { $0.resource == .topic && $0.operations.contains { [.all, .read].contains($0) } })
+      else { continue }
+      diagnostics.note(
+        .userWithoutGroup,
+        "user `\(user.name)` may read a topic, but has no ACL for a consumer group, which most consumers need",
+        at: security?.location,
+        help: "if the application consumes, add `{group: \(user.name)}` to that user"
+      )
+    }
+  }
+}

@@ -1,0 +1,56 @@
+import Catalog
+import Cluster
+import Diagnostics
+import Services
+import Text
+
+/// What the cluster lacks, and where the manual describes each task.
+extension ClusterReadme {
+  static func missingProtection(of cluster: Cluster) -> String {
+    let lines: [String?] = [
+      cluster.alarmReceiver == nil
+        ? "**No alarms:** nothing tells you when a broker is down. Add `alarms: {email: ADDRESS}` to the profile; see \(Procedure.alarms.link)."
+        : nil,
+      cluster.backupDays == nil
+        ? "**No backups:** \(isSingle(cluster) ? "the only copy of your records is on one volume" : "a deleted topic is lost for good"). "
+          + "Add `backup: {days: 7}` to the profile; see \(Procedure.backup.link)." : nil,
+      cluster.isSecured
+        ? nil
+        : "**No passwords:** anyone who can reach its ports has full access. Add `security: {}` to the profile; see \(Procedure.securing.link).",
+    ]
+    return lines.compactMap { $0.map { "- \($0)" } }.joined(separator: "\n")
+  }
+
+  static func operate(_ cluster: Cluster) -> String {
+    let tasks: [Procedure] =
+      [.logIn, .topics, .lag, .fullDisk, .setting, .userData, .operatingSystem, .largerDisks]
+      + (isSingle(cluster) ? [.growth] : [])
+      + [.upgrade, .replacement, .lostVolume, .deletion] + (cluster.usesAWSCLI ? [.ownCode] : [])
+    let pages: [String] = tasks.map(\.page).reduce(into: []) { if $0.last != $1 { $0.append($1) } }
+    let rows: [String] = pages.map { page in
+      "| \(page) | \(tasks.filter { $0.page == page }.map(\.link).joined(separator: " · ")) |"
+    }
+    let ofScript: String = """
+      This prints each broker's state. If one is down or a disk is full, it prints the cause and what to do:
+
+          ./cluster.sh status
+
+      To change the cluster, edit the profile, and render it again. Then this updates one broker at a time. For the rest, see \(Procedure.script.link).
+
+          ./cluster.sh roll
+      """
+    let ofPasted: String =
+      "In the manual's procedures, follow the steps for **\(cluster.isPastedIntoGroups ? "an Auto Scaling group" : "single instances")**."
+    return """
+      \(cluster.launchMethod == .launchTemplate ? ofPasted : ofScript)
+
+      | Page | Tasks |
+      | --- | --- |
+      \(rows.joined(separator: "\n"))
+
+      The links work in a checkout of kafka-cloud-init. An installed program has the pages in `share/doc/kafka-cloud-init`.
+
+      \(cluster.alarmStack.map { "Before you delete the cluster, delete its alarms:\n\n    \($0.deleteCommand)" } ?? "")
+      """
+  }
+}

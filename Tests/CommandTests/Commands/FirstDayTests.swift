@@ -1,0 +1,72 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// The mistakes that new users make, and what they are told.
+@Suite(.waiting) struct FirstDayTests {
+  @Test func `a copied draft leaves the original's files alone, but may have its own directory`() throws {
+    let scratch = try Scratch(keepsDrafts: true)
+    try scratch.write(
+      scratch.read("profiles/kraft-prod.yaml").replacing("count: 3", with: "count: 1"),
+      to: "profiles/staging.yaml"
+    )
+    try scratch.endDraft(of: "profiles/kraft-prod.yaml")
+    #expect(try !scratch.run(["render", "kraft-prod"]).errors.contains("[duplicate-cluster]"))
+    let files = try scratch.tree("output")
+    let outcome = try scratch.run(["render", "staging"])
+    #expect(
+      outcome.status == 1 && outcome.errors.contains(#/staging.yaml:\d+:\d+: error: profiles/kraft-prod.yaml/#),
+      "\(outcome)"
+    )
+    #expect(try scratch.tree("output") == files)
+    for threads in [9, 10] {
+      #expect(
+        try scratch.run(["render", "staging", "-o", "other", "--set", "broker.num.io.threads=\(threads)"]).status == 0
+      )
+    }
+  }
+
+  @Test(arguments: [
+    (
+      "sed 's/partitions: 3/partitions: 6/' profiles/kraft-dev.yaml > copy.yaml; run render copy.yaml",
+      "[duplicate-cluster]"
+    ),
+    ("echo 'timezone: UTC' >> output/kraft-dev/broker-1/user-data.yaml; run render kraft-dev", "[edited-file]"),
+    ("run check kraft-dev --set cluster=renamed", "output/renamed does not exist"),
+    ("run check kraft-dev -o other --set 'security.users.app=[{topic: orders}]'", "{group: app}"),
+    ("run launch kraft-dev", "cluster.sh launch"), ("run init x --region us-east-1", "--zones"),
+  ])
+  func `a mistake gets a hint`(command: String, hint: String) throws {
+    let outcome = try Scratch().shell("run() { \"$PROGRAM\" \"$@\"; }; run render kraft-dev &> log; \(command)")
+    #expect(outcome.errors.contains(hint), "\(outcome.errors)")
+  }
+
+  @Test(arguments: [false, true]) func `a draft of prod on release 8 is first pointed to kraft-prod`(isRendered: Bool)
+    throws
+  {
+    let scratch = try Scratch(keepsDrafts: true)
+    if isRendered { _ = try scratch.run(["render", "prod"]) }
+    #expect(
+      try scratch.run(["check", "prod", "--set", "release=8.3.0"]).errors.prefix { $0 != "\n" }.contains("`kraft-prod`")
+    )
+  }
+
+  @Test func `the suggested command prints an id that a running cluster accepts`() throws {
+    let outcome = try Scratch().shell(
+      #"""
+      "$PROGRAM" render dev
+      id=$(eval "$("$PROGRAM" check dev 2>&1 | grep -oP 'output of `\K[^`]+')")
+      "$PROGRAM" render dev --set cluster_id=$id && grep -q earlier-volume output/dev/support.sh
+      """#
+    )
+    #expect(outcome.status == 0, "\(outcome)")
+  }
+
+  @Test(arguments: [
+    "broker.max.decompressed.message.bytes=100000", "services={broker: , connect: {image: 'example/connect:8.4.0'}}",
+  ])
+  func `what a newer catalog has learned stays a warning`(setting: String) throws {
+    let outcome = try Scratch().run(["check", "kraft-dev", "--set", setting])
+    #expect(outcome.status == 0 && outcome.errors.contains(/warning: .*\[unknown-/), "\(outcome)")
+  }
+}
