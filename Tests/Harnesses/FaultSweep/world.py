@@ -66,7 +66,7 @@ class World:
             "AWS_EC2_METADATA_DISABLED": "true", "AWS_MAX_ATTEMPTS": "1", "NO_PROXY": "127.0.0.1", "HOME": str(self.home), "LC_ALL": "C",
             "BASH_ENV": f"{server.parts}/callers.sh", "CLUSTER": CLUSTER, "DENIED_CALLS": str(self.denials), "LAB": str(self.lab),
             "LOCAL_AWS": str(self.tools), "PATH": f"{server.parts}/nodes:{server.parts}/bin:{self.tools}:{os.environ['PATH']}",
-            "PATIENCE": "0", "CALM": "0",
+            "PATIENCE": "0", "CALM": "0", "RENDERED_FILES": f"{self.home}/output/{CLUSTER}",
         }
         # The resident CLI must not find the user's credentials or endpoint.
         for name in [name for name in os.environ if name.startswith("AWS_")]:
