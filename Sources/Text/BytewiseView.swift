@@ -34,6 +34,7 @@
     let text = text.substring
     return unsafe text.bytewise.withBytes(and: separator.substring) { bytes, separator in
       var parts: [Substring] = []
+      parts.reserveCapacity(8)
       var start = 0
       while parts.count < maxSplits, let end = unsafe bytes.firstOffset(of: separator, from: start) {
         if start < end || !omittingEmptySubsequences { parts.append(text[bytes: start..<end]) }

@@ -82,28 +82,40 @@ extension [UInt8] {
   /// XML cannot represent most control characters (XML 1.0, 2.2), so they become U+FFFD. A carriage return becomes a
   /// character reference, because parsers would otherwise turn it into a line feed (XML 1.0, 2.11).
   package mutating func append(markup text: String) {
-    // Most texts need no escape, and are much faster to copy whole.
-    let isPlain: Bool = unsafe text.withBytes { bytes in
-      unsafe bytes.allSatisfy { byte in
-        switch Unicode.Scalar(byte) {
-        case "&", "<", ">", "\"": false
-        case " "..."~", "\n": true
-        default: false
-        }
+    // Most of a text needs no escape, and is much faster to copy in runs.
+    unsafe text.withBytes { bytes in
+      var rest: UnsafeBufferPointer<UInt8> = unsafe bytes
+      while let index: Int = unsafe rest.firstIndex(where: { !$0.isPlainMarkup }) {
+        // The first byte of a UTF-8 sequence has a leading one for each of its bytes.
+        let end: Int = unsafe index + Swift.max(1, (~rest[index]).leadingZeroBitCount)
+        unsafe append(contentsOf: rest.extracting(..<index))
+        let character: String = unsafe String(decoding: rest.extracting(index..<end), as: UTF8.self)
+        for scalar: Unicode.Scalar in character.unicodeScalars { append(escaping: scalar) }
+        unsafe rest = rest.extracting(end...)
       }
+      unsafe append(contentsOf: rest)
     }
-    if isPlain { return append(contentsOf: text.utf8) }
-    for scalar in text.unicodeScalars {
-      switch scalar {
-      case "&": self += "&amp;".utf8
-      case "<": self += "&lt;".utf8
-      case ">": self += "&gt;".utf8
-      case "\"": self += "&quot;".utf8
-      case "\r": self += "&#13;".utf8
-      case " "..."~", "\t", "\n": append(UInt8(ascii: scalar))
-      case "\0"..."\u{9F}", "\u{FFFE}", "\u{FFFF}": self += "\u{FFFD}".utf8
-      default: self += scalar.utf8
-      }
+  }
+
+  private mutating func append(escaping scalar: Unicode.Scalar) {
+    switch scalar {
+    case "&": self += "&amp;".utf8
+    case "<": self += "&lt;".utf8
+    case ">": self += "&gt;".utf8
+    case "\"": self += "&quot;".utf8
+    case "\r": self += "&#13;".utf8
+    case "\0"..."\u{9F}", "\u{FFFE}", "\u{FFFF}": self += "\u{FFFD}".utf8
+    default: self += scalar.utf8
+    }
+  }
+}
+
+extension UInt8 {
+  fileprivate var isPlainMarkup: Bool {
+    switch Unicode.Scalar(self) {
+    case "&", "<", ">", "\"": false
+    case " "..."~", "\t", "\n": true
+    default: false
     }
   }
 }
