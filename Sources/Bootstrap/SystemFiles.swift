@@ -29,12 +29,15 @@ enum SystemFiles {
 
   /// The script with which cloud-init runs the profile's `scripts`, before `runcmd` starts Kafka.
   static func scriptRunner(of cluster: Cluster) -> [YAMLNode] {
-    let text: String = BootScript.shebang + BootScript.stripped(StepFile.scriptRunner.text, keepsIndentation: true)
+    guard cluster.hasScripts else { return [] }
+    let parts: Set<String> = cluster.hasSettingsInSupport ? ["settings"] : []
+    let source: String = BootScript.selectingLines(of: StepFile.scriptRunner.text, for: parts)
+    let text: String = BootScript.shebang + BootScript.stripped(source, keepsIndentation: true)
     let file: YAMLNode = [
       "path": "/var/lib/cloud/scripts/per-instance/kafka-node-scripts", "permissions": .string("0755"),
       "content": .literal(text),
     ]
-    return cluster.hasScripts ? [file] : []
+    return [file]
   }
 
   /// The shell function that writes the files and runs `commands`, for user-data that has no space for them as YAML.

@@ -66,7 +66,7 @@ package struct UserDataBuilder: Sendable {
     }
     let quick: UserData = userData(support: compressedSupport.appending(end))
     // Zopfli is slow, and saves about as much as the margin.
-    if packing.shrunk == .code || abs(quick.excess) >= UserData.margin { return quick }
+    if packing.shrunk == .code || abs(quick.excess) >= UserData.margin && !packing.isLastOfForm { return quick }
     return userData(support: zopfli(Array(script.support(keepsIndentation: false).utf8) + end, usesLargeBlocks: true))
   }
 

@@ -68,9 +68,9 @@ extension Cluster {
 
   /// Whether the end of support.sh writes node.env, which compresses best.
   ///
-  /// That is too late for a script of the user's that reads it.
+  /// That is too late for a script that cloud-init itself runs, and that may read it.
   package var hasSettingsInSupport: Bool {
-    packing.shrunk >= .otherFiles && !ownFiles.contains { isBootScript($0.path) }
+    packing.shrunk >= .otherFiles && !ownFiles.contains { isBootScript($0.path) && !isListedScript($0.path) }
   }
 
   /// Whether a new instance needs the bundle before it can start Kafka.

@@ -1,6 +1,7 @@
 #!/bin/bash
 # A user's script that denies incoming traffic by default, and admits what docs/cloud-config.md lists.
 set -eu
+test -s /etc/kafka-node/node.env
 printenv NOTE > /root/note
 iptables -A INPUT -i lo -j ACCEPT
 iptables -A INPUT -m conntrack --ctstate ESTABLISHED,RELATED -j ACCEPT
