@@ -51,6 +51,7 @@ import Testing
       nodes: {count: 3, host: 'kafka-{id}.orders.internal', zones: [us-east-1a, us-east-1b, us-east-1c]}
       delivery: [cloudformation]
       instance: {type: m5.xlarge}
+      services: [zookeeper, broker]
       metrics: {}
       """
     )
