@@ -54,9 +54,10 @@ import Text
 
     /// Replaces duplicated content in a CloudFormation template with placeholders.
     ///
-    /// That content is the boot step comments and the two gzip members of the user-data, of which the second is shared.
+    /// That content is the boot step comments, the bundle, and the two gzip members of the user-data, of which the second is shared.
     private static func withoutCopies(_ template: String, _ files: [String: Data], _ scratch: Scratch) throws -> Data {
       var template = template.replacing(#/\n {6}Gzip\d: /#, with: "")
+        .replacing(#/[0-9a-f]{64}(-\d+\n +Type: String\n +Value: ).*/#) { "(its hash)\($0.1)(part of the bundle)" }
       let words = Set(template.matches(of: #/H4sI[A-Za-z0-9+\/]{200,}=*/#).map { String($0.0) })
       let documents = files.filter { $0.key.hasSuffix("/user-data.yaml") }
         .mapValues { String(decoding: $0, as: UTF8.self) }
