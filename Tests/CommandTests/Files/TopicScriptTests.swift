@@ -45,7 +45,7 @@ import Testing
 
   @Test func `a boot waits for all brokers, but only for ten minutes`() throws {
     let script = """
-      BROKER_COUNT=3; list_brokers() { echo 1 2; }
+      BROKER_COUNT=3; list_brokers() { echo 1 2; }; sleep() { ((SECONDS += $1)); }
       touch verify; (step_topics) 2>&1 || touch -t 200001010000 verify; step_topics | grep -c create
       """
     #expect(try run(Self.boot + script) == "kafka-node: waiting up to 10 minutes for all 3 brokers.\n2\n")
