@@ -210,6 +210,14 @@ import YAML
     #expect(module.contains(#""initial_lifecycle_hook""#))
   }
 
+  @Test func `missing metrics clear only the alarm whose metric stops on success`() throws {
+    let (tree, _) = try template(try rendered(Self.own + "security: {}\nalarms: {email: ops@example.com}\n"))
+    let treatments = ["Broker1Full", "OfflinePartitions", "UnderReplicatedPartitions", "Renewal"].map {
+      value(tree, "Resources", "Alarm\($0)", "Properties", "TreatMissingData")?.scalar?.text
+    }
+    #expect(treatments == ["ignore", "ignore", "ignore", "notBreaching"])
+  }
+
   @Test func `missing broker metrics fire an alarm, and alarms exist only if configured`() throws {
     let scratch = try rendered(Self.own + "alarms: {email: ops@example.com}\n")
     let (tree, _) = try template(scratch)

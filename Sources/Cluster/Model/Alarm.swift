@@ -24,6 +24,16 @@ package struct Alarm: Sendable {
   package let threshold: Int
   /// How many minutes the condition must last before the alarm fires.
   package let minutes: Int
+  package let missingData: MissingData
+
+  /// The values of CloudWatch's `TreatMissingData`.
+  package enum MissingData: String, Sendable {
+    /// The alarm keeps its state, so that it sends no OK when the nodes that reported the problem fail too.
+    case ignore
+    case breaching
+    /// For a metric that nodes send only while there is a problem.
+    case notBreaching
+  }
 
   private init(
     _ name: String,
@@ -32,6 +42,7 @@ package struct Alarm: Sendable {
     below: Bool = false,
     _ threshold: Int = 1,
     minutes: Int,
+    missingData: MissingData = .ignore,
     _ what: String
   ) {
     self.name = name
@@ -40,6 +51,7 @@ package struct Alarm: Sendable {
     firesBelowThreshold = below
     self.threshold = threshold
     self.minutes = minutes
+    self.missingData = missingData
     self.alarmDescription = what
   }
 
@@ -60,6 +72,7 @@ package struct Alarm: Sendable {
           of: node.id,
           below: true,
           minutes: AlertDelay.down,
+          missingData: .breaching,
           "Broker \(node.id) is down, or its node is not sending metrics. Run on the node: sudo kafka-node status"
         ),
         Alarm(
@@ -68,7 +81,7 @@ package struct Alarm: Sendable {
           of: node.id,
           80,
           minutes: AlertDelay.diskUsage,
-          "A disk of broker \(node.id) is 80% full. Brokers stop when their data volumes fill up. Enlarge the volumes."
+          "A disk of broker \(node.id) is 80% full. Enlarge it before Kafka stops. To see which: sudo kafka-node status"
         ),
         Alarm(
           "broker-\(node.id)-full",
@@ -76,8 +89,7 @@ package struct Alarm: Sendable {
           of: node.id,
           95,
           minutes: 1,
-          "A disk of broker \(node.id) is 95% full. Kafka is about to stop or is using its reserved space. "
-            + "Enlarge the data volumes now."
+          "A disk of broker \(node.id) is 95% full, and Kafka is about to stop. Enlarge it now. To see which: sudo kafka-node status"
         ),
       ]
     }
@@ -100,6 +112,7 @@ package struct Alarm: Sendable {
       "renewal",
       "RenewalFailed",
       minutes: 1,
+      missingData: .notBreaching,
       "A node's daily certificate renewal failed. To see why, run on each node: sudo kafka-node status"
     )
     let ofAll = ofBrokers + (cluster.isSecured ? [certificates, renewal] : []) + [offline]

@@ -54,16 +54,13 @@ extension CloudFormation {
 
 extension Alarm {
   /// The PutMetricAlarm arguments that decide when the alarm fires.
-  ///
-  /// Missing data triggers the alarm only if the alarm watches a single broker for a low value. A cluster-wide alarm
-  /// can ignore missing data, because the other nodes keep reporting the metric when one node is down.
   var condition: [(name: String, value: YAMLNode)] {
     [
       ("Statistic", firesBelowThreshold ? "Minimum" : "Maximum"), ("Period", 60),
       ("EvaluationPeriods", .integer(minutes)),
       ("ComparisonOperator", firesBelowThreshold ? "LessThanThreshold" : "GreaterThanOrEqualToThreshold"),
       ("Threshold", .integer(threshold)),
-      ("TreatMissingData", firesBelowThreshold && brokerID != nil ? "breaching" : "notBreaching"),
+      ("TreatMissingData", .string(missingData.rawValue)),
     ]
   }
 }
