@@ -35,6 +35,7 @@ package struct Procedure: Sendable, Hashable {
   package static let replacement: Procedure = .init("Replace an instance", in: "docs/recover.md")
   package static let lostVolume: Procedure = .init("The data volume is lost", in: "docs/recover.md")
   package static let backup: Procedure = .init("Back up", in: "docs/recover.md")
+  package static let restore: Procedure = .init("Restore", in: "docs/recover.md")
   package static let deletion: Procedure = .init("Delete a cluster", in: "docs/recover.md")
   package static let troubleshooting: Procedure = .init("Troubleshooting", in: "docs/troubleshooting.md")
   package static let ownCode: Procedure = .init("In your own Terraform, CloudFormation or CDK", in: "docs/paste.md")

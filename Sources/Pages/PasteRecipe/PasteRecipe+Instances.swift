@@ -243,7 +243,8 @@ extension PasteRecipe {
     return Step(
       title: "Backups",
       text:
-        "Data Lifecycle Manager takes a daily snapshot of each data volume, and keeps it for \(duration(seconds: days * 86_400)).",
+        "Data Lifecycle Manager takes a daily snapshot of each data volume, and keeps it for \(duration(seconds: days * 86_400)). "
+        + "To use one, you need `cluster.sh`; see \(Procedure.restore.link).",
       commands: [tagging, policy]
     )
   }

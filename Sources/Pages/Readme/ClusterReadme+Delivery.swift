@@ -38,7 +38,7 @@ extension ClusterReadme {
     let volumes =
       cluster.claimsVolumes
       ? " The role can list other teams' resources, because IAM can't restrict actions such as `ec2:DescribeVolumes`. If your account encrypts EBS volumes with a customer managed KMS key, "
-        + "the role also needs `kms:CreateGrant` on that key\(cluster.hasGroups ? ", and the key policy must allow `AWSServiceRoleForAutoScaling`" : "")."
+        + "the role also needs `kms:CreateGrant` on that key\(cluster.hasGroups || cluster.isPastedIntoGroups ? ", and the key policy must allow `AWSServiceRoleForAutoScaling`" : "")."
       : ""
     let shared =
       " An instance could therefore take another broker's free volume or host name. `identity: fixed` gives each broker its own role."

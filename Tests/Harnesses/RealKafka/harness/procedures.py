@@ -152,7 +152,7 @@ def enlarge_and_replace(lab: Lab, user: Workstation) -> Workstation:
         machine.wait_until(lambda: int(machine.out("df -m --output=size /data | tail -n 1")) > 1500, "a larger file system")
         image = user.api.aws(f"ec2 copy-image --name newer --source-image-id {local_api.IMAGE} --source-region {user.shell('echo $AWS_REGION')}", "ImageId")
         user.shell(f"IMAGE={image}")
-        user.run("change", "open-port", "copy-template", "set-image", "update-template")
+        user.run("change", "open-port", "copy-template", "update-template", "set-image")
         replace_instance(user, machine)
         instance = when_healthy(user, 1).instance_id
         expect(user.api.aws(f"ec2 describe-instances --instance-ids {instance}", "Reservations[].Instances[].ImageId"), image, "the AMI")
