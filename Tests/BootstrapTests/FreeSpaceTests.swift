@@ -5,6 +5,8 @@ import Testing
 @Suite(.waiting, .needsMachine)
 struct FreeSpaceTests {
   private let machine: Machine
+  /// Defines `delete FILE`, which frees the space at once: after `rm` alone, XFS does so in the background (xfs_inodegc_queue).
+  private let delete = "delete() { truncate -cs 0 $1; rm -f $1; }"
 
   init() throws { machine = try Machine() }
 
@@ -30,9 +32,10 @@ struct FreeSpaceTests {
     let run = try machine.run(
       """
       kafka-node mount; kafka-node room > /dev/null
+      \(delete)
       look() { kafka-node room &> /dev/null; [ -e /data/reserve ] && echo kept || echo given; }
-      dd if=/dev/zero of=/data/topic bs=1M 2> /dev/null; look; mv /brokers /away; look; rm /data/reserve; look
-      mv /away /brokers; df --output=pcent /data | tail -n 1; look; rm /data/topic; look
+      dd if=/dev/zero of=/data/topic bs=1M 2> /dev/null; look; mv /brokers /away; look; delete /data/reserve; look
+      mv /away /brokers; df --output=pcent /data | tail -n 1; look; delete /data/topic; look
       """
     )
     #expect(run.output == "kept\nkept\ngiven\n 95%\ngiven\nkept\n", "\(run.output)")
@@ -44,8 +47,9 @@ struct FreeSpaceTests {
     return try machine.run(
       """
       kafka-node mount; kafka-node directories; kafka-node room > /dev/null
+      \(delete)
       leave() {
-        rm -f /data/topic; fallocate -l $(($(stat -fc "%a*%S - %b*%S*$1/1000" /data))) /data/topic
+        delete /data/topic; fallocate -l $(($(stat -fc "%a*%S - %b*%S*$1/1000" /data))) /data/topic
         : > /calls; kafka-node room > /dev/null 2>> /log; echo $1: $(grep -E '^docker (kill|restart)' /calls)
       }
       \(script)
@@ -54,8 +58,9 @@ struct FreeSpaceTests {
   }
 
   @Test func `the broker stops before the voter, and both start again at a lower level`() throws {
+    let output = try fill("leave 25; leave 15; leave 15; leave 5; leave 35; leave 45; leave 45; cut -d . -f 1 /log")
     #expect(
-      try fill("leave 25; leave 15; leave 15; leave 5; leave 35; leave 45; leave 45; cut -d . -f 1 /log") == """
+      output == """
         25:
         15: docker kill -s TERM broker
         15:
@@ -80,8 +85,11 @@ struct FreeSpaceTests {
   @Test(arguments: ["start", "check_volume"])
   func `neither Kafka nor Docker starts on a full volume, until the reserve is deleted`(command: String) throws {
     let start = "kafka-node \(command) > /dev/null; echo $?"
+    let output = try fill(
+      "leave 25; \(start); { leave 15; leave 35; } > /dev/null; \(start); delete /data/reserve; \(start)"
+    )
     #expect(
-      try fill("leave 25; \(start); { leave 15; leave 35; } > /dev/null; \(start); rm /data/reserve; \(start)") == """
+      output == """
         25:
         0
         kafka-node: /data is full. Enlarge the volume, or stop the producers and delete /data/reserve.

@@ -77,7 +77,8 @@ def extended(lab: Lab) -> Machine:
 
 
 def leave_free(machine: Machine, percent: float) -> None:
-    machine.out(f"rm -f /data/filler; fallocate -l $(($(stat -fc '%a*%S - %b*%S*{int(percent * 10)}/1000' /data))) /data/filler")
+    # XFS frees a truncated file's space at once, but a deleted file's in the background.
+    machine.out(f"truncate -s 0 /data/filler; fallocate -l $(($(stat -fc '%a*%S - %b*%S*{int(percent * 10)}/1000' /data))) /data/filler")
 
 
 def running(machine: Machine) -> list[str]:
@@ -130,7 +131,7 @@ def full_without_docker(lab: Lab, machine: Machine) -> Machine:
     leave_free(machine, 1.5)
     machine.wait_until(lambda: machine.run("test -e /data/kafka-data/.kafka_cleanshutdown")[0] == 0, "a clean shutdown of the broker")
     machine.wait_for_console("stopping broker: /data is full")
-    expect(machine.run("rm /data/filler; kafka-node boot")[0], 0, "the exit status of `boot`")
+    expect(machine.run("truncate -s 0 /data/filler; kafka-node boot")[0], 0, "the exit status of `boot`")
     checks.records_are_there(lab, machine, machine.records)
     return machine
 
