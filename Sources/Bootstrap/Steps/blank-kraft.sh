@@ -11,6 +11,7 @@ is_new_cluster() {
 # Lists what the start of the metadata log has: the feature levels, with which the first leader begins it, topics, and registered
 # controllers. A controller that joins an older quorum gets a snapshot instead of this file, or up to 8 MiB in its first fetch.
 list_metadata() {
+  # shellcheck disable=SC2034  # kafka.sh reads IN_CONTAINER
   local IN_CONTAINER='docker exec controller' file=/var/lib/kafka/data/__cluster_metadata-0/00000000000000000000.log
   docker exec controller test -s $file 2> /dev/null &&
     tool timeout 50 kafka-dump-log --cluster-metadata-decoder --files $file |
