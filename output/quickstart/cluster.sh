@@ -3395,7 +3395,7 @@ plan_dns() {
 # plan_takeover BROKER ADDRESS: asks if the broker's host name resolves to something else.
 plan_takeover() {
   if [[ -z $2 || $2 = "$PLACEHOLDER_ADDRESS" ]] || is_own_address "$2"; then return; fi
-  plan_step "$(node "$1" host) does not point to this cluster. Whoever uses $2 by that name will connect to broker $1 instead."
+  plan_step "$(node "$1" host) does not point to this cluster. Clients that use that name for $2 will connect to broker $1 instead."
   plan_question "Overwrite the DNS record $(node "$1" host)?"
 }
 
