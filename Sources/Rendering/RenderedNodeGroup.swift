@@ -2,6 +2,7 @@ package import Bootstrap
 package import Cluster
 package import Compose
 package import Delivery
+import Text
 
 /// A launch template with its nodes and its user-data.
 package struct RenderedNodeGroup: Sendable {

@@ -1,11 +1,12 @@
-import Diagnostics
 import Catalog
 import Cluster
+import Diagnostics
 import Foundation
 import Rendering
 import Synchronization
 import TestSupport
 import Testing
+import Text
 import YAML
 
 @testable import Bootstrap

@@ -21,7 +21,7 @@ struct Hunk {
   /// file gets a second fingerprint, in which `{id}` replaces the broker id.
   func changes(of broker: Int?) -> [[[UInt8]]] {
     let changed = lines.filter { $0.kind != .kept }.map { kind, text in
-      Array(kind.rawValue.utf8) + text.drop { $0 == UInt8(ascii: " ") }
+      Array(kind.rawValue.utf8) + text.withoutIndentation
     }
     let texts = [Array(keys.utf8)] + changed
     return broker.map { id in [texts, texts.map { $0.replacingNumber(Array(String(id).utf8), with: "{id}") }] } ?? [

@@ -49,6 +49,16 @@ extension [UInt8] {
       return pieces
     }
   }
+
+  /// The number of bytes at the end that `other` also ends with.
+  package func commonSuffixCount(with other: Self) -> Int {
+    zip(reversed(), other.reversed()).prefix { $0 == $1 }.count
+  }
+}
+
+extension ArraySlice<UInt8> {
+  /// The line without its leading spaces.
+  package var withoutIndentation: Self { drop { $0 == UInt8(ascii: " ") } }
 }
 
 extension UInt8 {

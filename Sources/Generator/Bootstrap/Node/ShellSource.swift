@@ -30,7 +30,7 @@ enum ShellSource {
   private static func stripped(_ source: String, keepsIndentation: Bool) -> String {
     var bytes: [UInt8] = []
     for line in Array(source.utf8).lines {
-      let code = line.drop { $0 == UInt8(ascii: " ") }
+      let code = line.withoutIndentation
       if code.isEmpty || code.first == UInt8(ascii: "#") { continue }
       bytes += keepsIndentation ? line : code
       bytes.append(UInt8(ascii: "\n"))

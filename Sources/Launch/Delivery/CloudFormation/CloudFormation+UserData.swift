@@ -92,11 +92,10 @@ extension CloudFormation {
   ///
   /// The result is empty if the suffix is too short to save space.
   private static func commonSuffix(of documents: [[UInt8]]) -> [UInt8] {
-    guard documents.count > 1, var shared = documents.first?[...] else { return [] }
-    for document in documents.dropFirst() {
-      let length = zip(shared.reversed(), document.reversed()).prefix { $0 == $1 }.count
-      shared = shared.suffix(length)
+    guard let first = documents.first, let count = documents.dropFirst().map(first.commonSuffixCount).min() else {
+      return []
     }
+    let shared = first.suffix(count)
     let start = shared.indices.dropFirst().first { index in
       shared[index - 1] == UInt8(ascii: "\n") && shared[index] > UInt8(ascii: " ")
     }

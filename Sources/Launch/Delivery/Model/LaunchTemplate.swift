@@ -1,8 +1,9 @@
-import Services
-import Diagnostics
 import Bootstrap
 package import Catalog
 package import Cluster
+import Diagnostics
+import Services
+import Text
 package import YAML
 
 /// A launch template, which each `delivery` method converts to its own syntax.

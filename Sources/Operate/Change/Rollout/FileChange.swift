@@ -23,8 +23,8 @@ package struct FileChange: Sendable {
   /// Returns nil if the contents are the same apart from line endings and trailing whitespace.
   package init?(_ path: String, from old: [UInt8]?, to new: [UInt8]?) {
     self.path = path
+    if old == new { return nil }
     guard var old, var new else {
-      if old == nil && new == nil { return nil }
       content = old == nil ? .new : .deleted
       return
     }
@@ -32,7 +32,7 @@ package struct FileChange: Sendable {
       // Ignore the lines that list hashes for `roll`. A hash changes only when something else does, and that other change is reported.
       (old, new) = (AcceptedHashes.removed(from: old), AcceptedHashes.removed(from: new))
     }
-    if old == new || old.normalizedText == new.normalizedText { return nil }
+    if old.normalizedText == new.normalizedText { return nil }
     content = .modified(old: old, new: new)
   }
 }
