@@ -99,8 +99,9 @@ plain: ## build the debug executable
 	Scripts/install-packages build
 	Scripts/build-debug --product kafka-cloud-init
 
+# Compose comes last, because it replaces the package lists.
 test-tools: ## unpack the programs that the tests need, and that should not be installed, into .build/tools
-	Scripts/unpack-tools cloud-init compose e2fsprogs fish procps prometheus xfsprogs
+	Scripts/unpack-tools cloud-init e2fsprogs fish procps prometheus xfsprogs compose
 
 test-build: ## build the debug executable and the tests
 	Scripts/install-packages build

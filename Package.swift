@@ -162,18 +162,18 @@ for target in package.targets where ![.system, .plugin].contains(target.type) &&
   target.swiftSettings = settings
 }
 
+let wholeModule: [String] = [
+  "-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo", "-num-threads", "2",
+]
+
 // Every stage processes text with these modules. Unoptimized, they would dominate the time of the tests.
 for target in package.targets where ["Text", "YAML"].contains(target.name) {
-  target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
+  target.swiftSettings?.append(.unsafeFlags(["-O"] + wholeModule, .when(configuration: .debug)))
 }
 
 // A test module compiles about a third faster as a whole, because each batch of files would expand the testing macros again.
 for target in package.targets where target.isTest {
-  target.swiftSettings?.append(
-    .unsafeFlags([
-      "-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo", "-num-threads", "2",
-    ])
-  )
+  target.swiftSettings?.append(.unsafeFlags(wholeModule))
 }
 
 // On Linux, SwiftPM looks for XCTest cases in the index of each test module, and fails without it. Scripts/build-debug disables the
