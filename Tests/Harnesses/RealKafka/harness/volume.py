@@ -1,7 +1,6 @@
 """Data volumes, backed by files and attached as NVMe disks or loop devices, with the kinds of content that a node may find on them."""
 import hashlib
 import pathlib
-import random
 import shutil
 import tempfile
 
@@ -30,10 +29,10 @@ class Volume:
 
     def grow(self, size):
         """Adds unwritten blocks, which on an encrypted volume read as pseudorandom bytes (EC2 user guide, "Data protection")."""
-        noise = random.Random(f"{self.serial} {size}")
-        with open(self.path, "ab") as file:
-            while file.tell() < size:
-                file.write(noise.randbytes(1 << 20))
+        # OpenSSL is several times as fast as Python's generator.
+        key = hashlib.sha256(f"{self.serial} {size}".encode()).hexdigest()
+        noise = f"head -c {size - self.path.stat().st_size} /dev/zero | openssl enc -aes-256-ctr -bufsize 65536 -K {key} -iv 0"
+        sh("sh", "-c", f'{noise} >> "$0"', self.path)
 
     def fingerprint(self):
         """SHA-256 of every byte."""
