@@ -129,6 +129,22 @@ struct FreeSpaceTests {
     #expect(run.output == calls)
   }
 
+  @Test(arguments: [
+    ("leave 30", "30: docker restart zookeeper docker restart broker\n"), ("leave 15; leave 30", "30:\n"),
+  ])
+  func `after a stall, Kafka starts on a volume at 97% unless it was full before`(before: String, calls: String) throws
+  {
+    let output = try fill(
+      """
+      { \(before); } > /dev/null; sed -i 's/read -rt 60/read -rt 2/' \(supportPath)
+      fsfreeze --freeze /data; kafka-node room &> /dev/null &
+      for _ in {1..300}; do [ -e /run/kafka-node/stalled ] || /usr/bin/sleep 0.1; done; fsfreeze --unfreeze /data; wait
+      sed -i 's/read -rt 2/read -rt 60/' \(supportPath); leave 30
+      """
+    )
+    #expect(output == calls)
+  }
+
   @Test func `space that XFS has only preallocated does not stop Kafka`() throws {
     try machine.attachDataVolume(mebibytes: 1024)
     let run = try machine.run(

@@ -793,7 +793,7 @@ write_files:
       fi
     }
     stop_containers() {
-      rm -f $FULL_MARKER
+      rm -f $RUN/full $RUN/stopped
       is_docker_active || stop_broker_process "Docker is not running."
       compose stop
     }
@@ -1162,7 +1162,6 @@ write_files:
         is_running "$name" || fail "$name is not running."
       done
     }
-    FULL_MARKER=$RUN/full
     FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
     STALL_MESSAGE="$MOUNT is stalled. Check the volume."
     step_room() {
@@ -1175,9 +1174,13 @@ write_files:
       is_volume_mounted || return 0
       has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
       if has_free_space; then
+        rm -f $RUN/full
         restart_stopped
         restart_failed
-      elif (($(measure avail "$MOUNT") >= 8)); then
+        return
+      fi
+      touch $RUN/full
+      if (($(measure avail "$MOUNT") >= 8)); then
         stop_for_volume "$FULL_MESSAGE" TERM broker
       else
         stop_for_volume "$FULL_MESSAGE" KILL $BROKER_SERVICES
@@ -1197,19 +1200,18 @@ write_files:
     }
     has_free_space() {
       local limit=98
-      if [ -e $FULL_MARKER ]; then
+      if [ -e $RUN/full ]; then
         limit=96
       fi
       (($(measure pcent "$MOUNT") <= limit))
     }
     stop_for_volume() {
       local name
-      touch $FULL_MARKER
       is_docker_active || stop_broker_process "$1"
       for name in "${@:3}"; do
         if is_running "$name"; then
           log "stopping $name: $1"
-          echo "$name" >> $FULL_MARKER
+          echo "$name" >> $RUN/stopped
           docker kill -s "$2" "$name" &
         fi
       done
@@ -1218,13 +1220,12 @@ write_files:
     restart_stopped() {
       local name
       for name in $BROKER_SERVICES; do
-        if grep -qsx "$name" $FULL_MARKER; then
+        if grep -qsx "$name" $RUN/stopped; then
           log "starting $name"
           docker restart "$name"
-          sed -i "/$name/d" $FULL_MARKER
+          sed -i "/$name/d" $RUN/stopped
         fi
       done
-      rm -f $FULL_MARKER
     }
     restart_failed() {
       local name

@@ -12,7 +12,7 @@ stop_at_shutdown() {
 
 # Runs when kafka-node.service stops.
 stop_containers() {
-  rm -f $FULL_MARKER
+  rm -f $RUN/full $RUN/stopped
   is_docker_active || stop_broker_process "Docker is not running."
   compose stop
   stop_temporary_controller # with blank-combined

@@ -1,6 +1,5 @@
 #!/bin/bash
-# This file exists from the time that the data volume is full or stalls, until it works. It lists the containers to start then.
-FULL_MARKER=$RUN/full
+# $RUN/full and $RUN/stalled exist while the data volume is in that state. $RUN/stopped lists the containers to start once it works.
 FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
 STALL_MESSAGE="$MOUNT is stalled. Check the volume."
 
@@ -20,9 +19,13 @@ step_room() {
   # df counts the space that XFS has preallocated for open segments, and would give back when it runs out (xfs_spaceman(8)).
   has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
   if has_free_space; then
+    rm -f $RUN/full
     restart_stopped
     restart_failed
-  elif (($(measure avail "$MOUNT") >= 8)); then
+    return
+  fi
+  touch $RUN/full
+  if (($(measure avail "$MOUNT") >= 8)); then
     # ZooKeeper and controllers write little, so the quorum stays up while 8 MiB are left.
     stop_for_volume "$FULL_MESSAGE" TERM broker
   else
@@ -49,7 +52,7 @@ measure() {
 # The volume is full above 98%, and stays so until it is down to 96%. Deleting the reserve of 5% gets it there.
 has_free_space() {
   local limit=98
-  if [ -e $FULL_MARKER ]; then
+  if [ -e $RUN/full ]; then
     limit=96
   fi
   (($(measure pcent "$MOUNT") <= limit))
@@ -59,12 +62,11 @@ has_free_space() {
 # fails if that is blocked on the volume, so no container waits for another.
 stop_for_volume() {
   local name
-  touch $FULL_MARKER
   is_docker_active || stop_broker_process "$1"
   for name in "${@:3}"; do
     if is_running "$name"; then
       log "stopping $name: $1"
-      echo "$name" >> $FULL_MARKER
+      echo "$name" >> $RUN/stopped
       docker kill -s "$2" "$name" &
     fi
   done
@@ -75,13 +77,12 @@ stop_for_volume() {
 restart_stopped() {
   local name
   for name in $BROKER_SERVICES; do
-    if grep -qsx "$name" $FULL_MARKER; then
+    if grep -qsx "$name" $RUN/stopped; then
       log "starting $name"
       docker restart "$name"
-      sed -i "/$name/d" $FULL_MARKER
+      sed -i "/$name/d" $RUN/stopped
     fi
   done
-  rm -f $FULL_MARKER
 }
 
 # Docker gives up if it can't restart a crashed container, as on a full root volume. This starts those once there is space again.
