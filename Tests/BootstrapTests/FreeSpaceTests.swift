@@ -83,7 +83,11 @@ struct FreeSpaceTests {
     #expect(output == "45: docker restart zookeeper\n45:\n")
   }
 
-  @Test(arguments: ["echo broker > /stopped; leave 15", "leave 15; kafka-node stop"])
+  @Test(arguments: [
+    "echo broker > /stopped; leave 15", "leave 15; kafka-node stop",
+    // A check runs while the broker is still shutting down.
+    "leave 15; rm /stopped; sed -i '2i case $* in *stop) kafka-node room 2> /log; esac' /commands/docker; kafka-node stop_containers",
+  ])
   func `the guard does not start a broker that an operator has stopped`(stop: String) throws {
     #expect(try fill("{ \(stop); } > /dev/null; leave 100") == "100:\n")
   }
@@ -143,6 +147,13 @@ struct FreeSpaceTests {
       """
     )
     #expect(output == calls)
+  }
+
+  @Test func `Kafka stays stopped after an IO error has shut the file system down`() throws {
+    let output = try fill(
+      "leave 15; delete /data/topic; xfs_io -xc shutdown /data; kafka-node room &> /dev/null; grep -c restart /calls"
+    )
+    #expect(output == "15: docker kill -s TERM broker\n0\n")
   }
 
   @Test func `space that XFS has only preallocated does not stop Kafka`() throws {

@@ -437,6 +437,8 @@ stop_containers() {
   rm -f $RUN/full $RUN/stopped
   is_docker_active || stop_broker_process "Docker is not running."
   compose stop
+  # On a full volume, step_room lists the broker again until it has exited.
+  rm -f $RUN/full $RUN/stopped
 }
 
 # stop_broker_process REASON: containers outlive Docker's daemon (`live-restore`). The broker is the Java process that has its data

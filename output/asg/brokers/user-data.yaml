@@ -796,6 +796,7 @@ write_files:
       rm -f $RUN/full $RUN/stopped
       is_docker_active || stop_broker_process "Docker is not running."
       compose stop
+      rm -f $RUN/full $RUN/stopped
     }
     stop_broker_process() {
       local pid
