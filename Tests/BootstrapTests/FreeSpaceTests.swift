@@ -149,9 +149,12 @@ struct FreeSpaceTests {
     #expect(output == calls)
   }
 
-  @Test func `Kafka stays stopped after an IO error has shut the file system down`() throws {
+  @Test func `a file system that an IO error has shut down counts as neither full nor usable`() throws {
     let output = try fill(
-      "leave 15; delete /data/topic; xfs_io -xc shutdown /data; kafka-node room &> /dev/null; grep -c restart /calls"
+      """
+      leave 15; delete /data/topic; xfs_io -xc shutdown /data
+      : > /calls; kafka-node room &> /dev/null; grep -cE '^docker (kill|restart)' /calls
+      """
     )
     #expect(output == "15: docker kill -s TERM broker\n0\n")
   }
