@@ -45,14 +45,27 @@ def start_api(directory: str) -> int:
     from moto.server import DomainDispatcherApplication, create_backend_app
     from werkzeug.serving import WSGIRequestHandler, make_server
 
-    WSGIRequestHandler.log_request = lambda *_: None
+    class Handler(WSGIRequestHandler):
+        # Send the headers and the body together. On a busy machine, Terraform's AWS provider can close the connection between them
+        # (aws-sdk-go-v2 issue 2737). It then retries a call that succeeded, and fails because the resource exists.
+        wbufsize = -1
+
+        def handle_expect_100(self) -> bool:
+            # An upload to S3 waits for this interim response.
+            super().handle_expect_100()
+            self.wfile.flush()
+            return True
+
+        def log_request(self, *_: object) -> None:
+            pass
+
     # moto prints a line for each call to a service that it lacks, and nothing reads standard output after the port.
     werkzeug_app.print = lambda *_: None
     shortcuts.install()
     change_sets.install()
     corrections.install()
     additions.install()
-    server = make_server("127.0.0.1", 0, guarded(DomainDispatcherApplication(create_backend_app)), threaded=True)
+    server = make_server("127.0.0.1", 0, guarded(DomainDispatcherApplication(create_backend_app)), threaded=True, request_handler=Handler)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     return server.port
 
