@@ -55,6 +55,12 @@ import Testing
     )
   }
 
+  @Test func `the summary of a failure includes the error at the end of a quoted log`() throws {
+    let log = "✘ Test recorded an issue\n" + String(repeating: "Creating...\n", count: 39) + "Error: it exists\n"
+    let script = Scratch.checkout.appending(path: "Scripts/summarize-tests").path
+    #expect(try Scratch().execute([script, "test"], input: Data(log.utf8)).output == log)
+  }
+
   @Test func `a missing log fails CI`() throws {
     let script = Scratch.checkout.appending(path: "Scripts/check-skips").path
     #expect(try Scratch().execute([script, "test.log"]).status != 0)
