@@ -4,13 +4,13 @@ import os
 from .places import cache, sh
 
 
-def certificate(names):
-    """Issues a certificate for these host names, and returns the file that contains it and its key."""
-    folder = authority().parent
+def certificate(names, folder):
+    """Issues a certificate for these host names, and returns the file in `folder` that contains it and its key."""
+    ca = authority()
     request, extensions, both = folder / "server.csr", folder / "server.ext", folder / "server.pem"
     extensions.write_text("subjectAltName=" + ",".join("DNS:" + name for name in names) + "\n")
     sh("openssl", "req", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=boot-test", "-keyout", folder / "server.key", "-out", request)
-    sh("openssl", "x509", "-req", "-in", request, "-CA", folder / "ca.pem", "-CAkey", folder / "ca.key", "-CAcreateserial",
+    sh("openssl", "x509", "-req", "-in", request, "-CA", ca, "-CAkey", ca.with_suffix(".key"),
        "-days", "30", "-extfile", extensions, "-out", folder / "server.crt")
     both.write_text((folder / "server.crt").read_text() + (folder / "server.key").read_text())
     return both

@@ -22,7 +22,7 @@ class Lab:
         self.instances, self.machines, self.notes = {}, [], []
         hosts = [internet.GIT, internet.SYSTEMS_MANAGER, *internet.AWS, *internet.REGISTRIES]
         self.network = network.Network(folder, hosts + self.mirrors if has_kafka_runtime else None)
-        self.internet = internet.Internet(network.INTERNET, self.folder / "outside", authority.certificate(hosts), self.folder / "repositories",
+        self.internet = internet.Internet(network.INTERNET, self.folder / "outside", authority.certificate(hosts, self.folder), self.folder / "repositories",
                                           report / "internet.log")
         metadata.serve(self.instances)
         # systemd-nspawn expects a temporary file system here, and would leave files on the host.
