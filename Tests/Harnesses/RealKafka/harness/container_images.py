@@ -14,15 +14,13 @@ import sys
 import tarfile
 from dataclasses import dataclass
 
+from .jvm import QUICK_START
 from .machine import PATIENCE
 from .places import cache, kafka_runtime, sh, tools
 
 MEDIA_TYPE = "application/vnd.docker."
 REAL = re.compile(r"confluentinc/cp-(?:kafka|zookeeper|server):([\d.]+)$")
 
-# Speeds up the start of a JVM without changing Kafka's behavior, by disabling the C2 compiler, bytecode verification of Kafka's
-# jars, and shared-memory performance counters.
-QUICK_START = "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-UsePerfData"
 # Nodes give a tool about a minute, which an emulated JVM can need just to start. So an emulated tool ignores the signal of the node's
 # `timeout`, and has a limit of its own, in seconds. `kafka-node status` runs two tools, and must end within PATIENCE.
 EMULATED_EXEC = f"trap '' TERM; exec timeout -s KILL {PATIENCE // 2 - 30}"

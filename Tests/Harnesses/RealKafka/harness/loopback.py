@@ -2,9 +2,10 @@
 import os
 import sys
 
+from . import jvm
 from .places import runtime, sh
 
-JVM: list[str] = ["-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
+JVM: list[str] = [jvm.HEAP, *jvm.OPTIONS.split()]
 
 
 def enter_namespace() -> None:

@@ -14,10 +14,9 @@ import time
 
 import yaml
 
-from . import local_api, nodes, places, profile, shell
+from . import jvm, local_api, nodes, places, profile, shell
 from .places import sh
 
-SMALL = {"KAFKA_HEAP_OPTS": "-Xmx256m", "KAFKA_JVM_PERFORMANCE_OPTS": "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"}
 # The tools that the images of Tests/Harnesses/KafkaRuntime lack.
 TOOLS = {"zookeeper-security-migration": "kafka.admin.ZkSecurityMigrator"}
 # The boot steps that run here, before and after Kafka starts.
@@ -200,7 +199,7 @@ class Cluster:
     def start_container(self, machine, service):
         if (image := machine.services[service]["image"]) not in self.images:
             self.pull(image.rpartition(":")[2])
-        machine.start(service, **SMALL)
+        machine.start(service, **jvm.CONTAINER_VARIABLES)
         (machine.folder / f"etc/kafka-node/{service}.pid").write_text(str(machine.processes[service].pid))
 
     def pull(self, release):
@@ -216,7 +215,7 @@ class Cluster:
                 (root / path).write_text(text)
                 (root / path).chmod(0o755)
             for tool in [*root.glob("usr/bin/kafka-*"), *root.glob("usr/bin/zookeeper-*")]:
-                tool.write_text(tool.read_text().replace("/bin/java ", f"/bin/java {SMALL['KAFKA_JVM_PERFORMANCE_OPTS']} "))
+                tool.write_text(tool.read_text().replace("/bin/java ", f"/bin/java {jvm.OPTIONS} "))
 
     def stop(self, broker, only=None, now=False):
         """Stops a node's containers, the broker first."""

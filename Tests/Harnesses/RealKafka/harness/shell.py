@@ -4,6 +4,7 @@ import shutil
 import subprocess
 import sys
 
+from . import jvm
 from .places import has_kafka_runtime, sh
 
 # Stand-ins for the programs that the scripts call on a node. Those that start or stop something send a request to `operated`.
@@ -66,6 +67,7 @@ def prepare(folder):
     for name, text in PROGRAMS.items():
         (folder / "bin" / name).write_text(f"#!/bin/bash\n{text}\n")
         (folder / "bin" / name).chmod(0o755)
+    os.environ["JAVA_TOOL_OPTIONS"] = jvm.OPTIONS
     os.environ["PATH"] = f"{folder}/bin:{os.environ['PATH']}"
 
 
