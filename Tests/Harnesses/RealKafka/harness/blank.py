@@ -201,14 +201,13 @@ CLUSTERS = {
     "secured": ("kraft-prod", settings("release=7.9.8") + secured_options("broker"), secured_cluster),
 }
 for name, (profile, options, start) in CLUSTERS.items():
-    previous = f"blank-{name}"
-    scenario(previous, "three nodes that run only Kafka", profile=profile, options=options)(start)
+    scenario(f"blank-{name}", "three nodes that run only Kafka", profile=profile, options=options)(start)
     for stop in ("stopped", "crashed"):
         for order in ("last", "first"):
-            scenario(current := f"blank-{name}-{stop}-{order}", f"all brokers have {stop}; the one with a blank volume returns {order}, and no record is lost",
-                     after=previous)(partial(lose_volume, is_crash=stop == "crashed", is_first=order == "first"))
-            previous = current
-    scenario(f"blank-{name}-majority", "two blank voters form a quorum; the survivor keeps its records, and the cluster is recovered", after=previous)(lose_majority)
+            scenario(f"blank-{name}-{stop}-{order}", f"all brokers have {stop}; the one with a blank volume returns {order}, and no record is lost",
+                     after=f"blank-{name}")(partial(lose_volume, is_crash=stop == "crashed", is_first=order == "first"))
+    scenario(f"blank-{name}-majority", "two blank voters form a quorum; the survivor keeps its records, and the cluster is recovered",
+             after=f"blank-{name}")(lose_majority)
 for name in ("zookeeper", "kraft"):
     scenario(f"{name}-lost-volume", "the last in-sync replica loses its volume; cluster.sh's election among the others keeps the records",
              after=f"blank-{name}")(elect_with_script)
