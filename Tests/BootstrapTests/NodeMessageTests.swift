@@ -55,24 +55,30 @@ struct NodeMessageTests {
   }
 
   @Test(arguments: [
-    ("a blank volume", ":", "elect-leaders 3\nvol01\n"),
-    ("a copy", "touch /data/kafka-data/recovery-point-offset-checkpoint", "elect-leaders 3\n"),
-    ("no reply from the other brokers", "rm /brokers", "vol01\n"),
+    ("a blank volume", ":", "start_without 1 3", "done\nvol02\n"),
+    ("a copy", "touch /data/kafka-data/recovery-point-offset-checkpoint", "accept_copy", "failed\n"),
+    ("a blank volume, which is no copy", ":", "accept_copy", "failed\nvol01\n"),
+    ("no reply from the other brokers", "mv /brokers /later", "start_without 1 3", "failed\nvol01\n"),
   ])
-  func `a broker that is held back is released according to its reason`(_: String, setUp: String, result: String) throws
-  {
+  func `a broker that is held back is released according to its reason`(
+    _: String,
+    setUp: String,
+    call: String,
+    result: String
+  ) throws {
     let machine = try machine()
     try machine.write("Mode: follower\nNode count: 214\n", to: "/zookeeper")
     try machine.write("kafka-2:29092 (id: 2 rack: null) -> (\n", to: "/brokers")
-    try machine.write("\tTopic: a\tPartition: 1\tLeader: none\tReplicas: 1,2\tIsr: 1\n", to: "/partitions")
+    try machine.write("\tTopic: a\tPartition: 1\tLeader: none\tReplicas: 1,3\tIsr: 1\n", to: "/partitions")
     try machine.replace("lsblk", by: "echo vol02")
+    try machine.replace("kafka-configs", by: "true")
     let run = try machine.run(
       """
       sleep() { SECONDS=$((SECONDS + 30)); }; export -f sleep
       \(Machine.mount); kafka-node directories; echo vol01 > /data/.volume-id; \(setUp)
       kafka-node boot &> /dev/null
-      kafka-node() { echo "$*"; }; export -f kafka-node
-      cluster start_without 3; cluster accept_copy; cat /data/.volume-id 2> /dev/null
+      { mv /later /brokers; cluster \(call); } &> /dev/null
+      cut -d : -f 1 /run/kafka-node/steps/start; cat /data/.volume-id 2> /dev/null
       """
     )
     #expect(run.output == result)

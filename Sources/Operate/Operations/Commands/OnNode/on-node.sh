@@ -101,7 +101,11 @@ list_missing_markers() {
 }
 
 # start_without LOST_BROKER...: starts this broker if the node holds it back because its volume is blank.
-start_without() { if grep -qs 'would erase' /run/kafka-node/steps/start; then kafka-node elect-leaders "$@"; fi; }
+start_without() {
+  # elect-leaders refuses this broker's own id.
+  local lost=" $* "
+  if grep -qs 'would erase' /run/kafka-node/steps/start; then kafka-node elect-leaders ${lost/ $BROKER_ID / }; fi
+}
 
 # Lets this broker start with a copy of its volume, because all other brokers have one too.
 accept_copy() { if grep -qs 'has a copy' /run/kafka-node/steps/start; then rm -f "$MOUNT/.volume-id"; fi; }
