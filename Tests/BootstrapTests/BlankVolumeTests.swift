@@ -15,7 +15,7 @@ struct BlankVolumeTests {
   ///
   /// Each row has a leader, the replicas and the ISR.
   private func machine(_ rows: [String] = [], profile: String = Machine.plain) throws -> Machine {
-    let machine = try Machine(profile: profile)
+    let machine = try Machine(["STEPS": "directories start verify"], profile: profile)
     try machine.write("Mode: follower\nNode count: 214\n", to: "/zookeeper")
     try machine.write("kafka-2:29092 (id: 2 rack: null) -> (\n", to: "/brokers")
     let lines = rows.map { $0.split(separator: " ", omittingEmptySubsequences: false) }.map {
@@ -31,7 +31,7 @@ struct BlankVolumeTests {
       """
       sleep() { SECONDS=$((SECONDS + 30)); }
       export -f sleep
-      \(Machine.mount); kafka-node directories; \(setUp); kafka-node \(command) 2>&1 | grep '^kafka-node: .* '
+      \(Machine.mount); kafka-node directories; \(setUp); kafka-node \(command) 2>&1 | grep -P '^kafka-node: (?!step ).* '
       grep -q 'quiet-pull \\(zookeeper \\)\\?broker$' /calls && echo started
       """
     ).output
@@ -183,6 +183,13 @@ struct BlankVolumeTests {
       try machine.run("cat /told 2> /dev/null").output
         == (says == "started" ? "--add\(setting)=true\n--delete\(setting)\n" : "")
     )
+  }
+
+  @Test func `elect-leaders takes the step start over from the runner`() throws {
+    let report =
+      "grep -oE \"stop (kafka-node-boot|broker)$\" /calls; cat /run/kafka-node/steps/{start,verify} 2> /dev/null"
+    let output = try run("elect-leaders 3", on: machine(["none 1,3 3"]), after: "trap '\(report)' EXIT")
+    #expect(output.hasSuffix("started\nstop kafka-node-boot\nstop broker\ndone\n"), "\(output)")
   }
 
   @Test func `elect-leaders says what to do before it enables unclean elections`() throws {

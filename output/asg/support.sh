@@ -812,7 +812,7 @@ check_partitions() {
   local has_this="[0-9,]*\b$BROKER_ID\b"
   partitions=$(ask_peers topics --describe) || return
   others=$(list_other_replicas "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" "${LOST-}")
-  # The runner and `elect-leaders` can check at the same time. If one has started the broker, it is rightly in the ISR.
+  # The runner and an operator can check at the same time. If one has started the broker, it is rightly in the ISR.
   [ -z "$others" ] || has_own_data
 }
 
@@ -851,7 +851,7 @@ fail_as_blank() {
 
 # elect-leaders [BROKER...]: gives up the records that only this broker and the named ones had, and starts this broker.
 step_elect-leaders() {
-  local LOST=$* brokers partitions down
+  export LOST=$*
   if [[ $LOST = *[!0-9\ ]* ]] || has_word "$LOST" "$BROKER_ID"; then
     fail "name only other brokers, by id."
   fi
@@ -861,7 +861,8 @@ step_elect-leaders() {
     [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
     ask_peers elect_unclean
   fi
-  step_start
+  # Take over from the runner, which could otherwise start the broker at the same time. It continues with the later steps.
+  STEPS=${STEPS/ start*/ start} boot_once
 }
 
 # True if this node's controller is in a quorum that never had a topic. All voters that are not lost must have registered. One with

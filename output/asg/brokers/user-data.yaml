@@ -1093,7 +1093,7 @@ write_files:
       fail "this broker has $state, and would erase the replicas on broker $others. $advice"
     }
     step_elect-leaders() {
-      local LOST=$* brokers partitions down
+      export LOST=$*
       if [[ $LOST = *[!0-9\ ]* ]] || has_word "$LOST" "$BROKER_ID"; then
         fail "name only other brokers, by id."
       fi
@@ -1103,7 +1103,7 @@ write_files:
         [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
         ask_peers elect_unclean
       fi
-      step_start
+      STEPS=${STEPS/ start*/ start} boot_once
     }
     is_new_cluster() {
       local found
