@@ -10,7 +10,7 @@ import Testing
 struct NodeMessageTests {
   private static let readers = [
     "OnNode/on-node", "OnNode/node-changes", "OnNode/access", "Checks/health", "Daily/status", "Daily/full-disk",
-    "Resources/earlier-volumes",
+    "Resources/earlier-volumes", "Resources/lost-volumes",
   ]
 
   /// Stand-ins for what the readers ask AWS: broker 1 runs on i-1, whose serial console is the file /console.
@@ -82,6 +82,20 @@ struct NodeMessageTests {
       """
     )
     #expect(run.output == result)
+  }
+
+  @Test func `a refused election names the broker that is down`() throws {
+    let machine = try machine()
+    try machine.write("kafka-2:29092 (id: 2 rack: null) -> (\n", to: "/brokers")
+    try machine.write("\tTopic: a\tPartition: 1\tLeader: none\tReplicas: 1,3\tIsr: 3\n", to: "/partitions")
+    let run = try machine.run(
+      """
+      mkdir -p /run/kafka-node/steps; echo would erase > /run/kafka-node/steps/start
+      cluster eval 'instances() { echo i-1; }; call_node() { "${@:2}"; }; log_once() { echo "$*"; }
+        blank_brokers=1 start_blank_brokers'
+      """
+    )
+    #expect(run.output == "The blank brokers wait, because broker 3 may have more records. Start it.\n")
   }
 
   @Test func `a running step is named`() throws {
