@@ -46,6 +46,12 @@ import Testing
     #expect(outcome.errors == "Plan:\n  Terminate i-1.\nContinue? [y/N] Added to the plan: Delete vol-1.\n")
   }
 
+  @Test(arguments: ["NotYet", "Denied"])
+  func `a call that may be retried fails with the status of the AWS CLI`(error: String) throws {
+    let outcome = try run(". '\(Self.commands)/Core/cli.sh'; retrying NotYet sh -c 'echo \(error) >&2; exit 254'")
+    #expect(outcome == Outcome(status: 254, bytes: Data(), errors: "\(error)\n"))
+  }
+
   @Test func `the temporary directory is removed while a job's subshell still writes to it`() throws {
     let outcome = try run(
       """

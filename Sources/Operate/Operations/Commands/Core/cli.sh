@@ -54,14 +54,15 @@ ignore_error() { or_empty "$@" > /dev/null; }
 
 # retrying PATTERN COMMAND...: repeats the command for about two minutes while its error matches PATTERN.
 retrying() {
-  local error
+  local error status
   for _ in {1..24}; do
     { error=$("${@:2}" 2>&1 >&3 3>&-); } 3>&1 && return
+    status=$?
     [[ $error =~ $1 ]] || break
     sleep 5
   done
   echo "$error" >&2
-  return 1
+  return $status
 }
 
 # The error of EC2 and Auto Scaling until they know a new instance profile (github.com/hashicorp/terraform-provider-aws/issues/5633).
