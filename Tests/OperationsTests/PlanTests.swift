@@ -52,6 +52,23 @@ import Testing
     #expect(outcome == Outcome(status: 254, bytes: Data(), errors: "\(error)\n"))
   }
 
+  @Test(arguments: [true, false])
+  func `once the cluster has grown, it is healthy only after each controller is a voter again`(isDone: Bool) throws {
+    let outcome = try run(
+      """
+      . '\(Self.commands)/Checks/health.sh'; . '\(Self.commands)/Stages/voters.sh'
+      VOTERS='1 2' STAGE_REPAIR=repair_voters CALM=0 blank_brokers='' remaining_volumes='' next_report=999
+      update_dns() { :; }; instances() { echo i-1; }; nodes() { echo 1 2; }; node() { echo host; }
+      is_stage() { \(isDone); }
+      call_node() { [[ $2 != check_voters || -e joined ]] || echo 'the controller of broker 2 is not a voter, so'; }
+      run_stage_step() { echo "$1 $2" | tee joined; }
+      is_healthy '' '' || is_healthy '' ''
+      """
+    )
+    #expect(outcome.status == 0)
+    #expect(outcome.output == (isDone ? "1 join_quorum\n2 join_quorum\n" : ""))
+  }
+
   @Test func `the temporary directory is removed while a job's subshell still writes to it`() throws {
     let outcome = try run(
       """

@@ -21,7 +21,11 @@ are_controllers_caught_up() {
 
 # repair_voters PROBLEMS: auto-join is off in this stage, so a controller that got a blank volume cannot replace its voter entry itself.
 repair_voters() {
-  local broker
-  if [[ $1 != *'old voter entry'* ]]; then return; fi
-  for broker in $VOTERS; do run_stage_step "$broker" repair_voter "$(node "$broker" host)" || log_once "Waiting: $unmet_reason"; done
+  local broker step
+  case $1 in
+    *'old voter entry'*) step=repair_voter ;;
+    *'is not a voter'*) step=join_quorum ;;
+    *) return 0 ;;
+  esac
+  for broker in $VOTERS; do run_stage_step "$broker" $step "$(node "$broker" host)" || log_once "Waiting: $unmet_reason"; done
 }
