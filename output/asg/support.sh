@@ -794,7 +794,6 @@ find_brokers() {
 
 # list_unreachable HOST:PORT,...
 list_unreachable() {
-  local name
   for name in ${1//,/ }; do
     connect "$name" true || echo "$name"
   done | paste -sd ,
@@ -818,7 +817,6 @@ check_partitions() {
 
 # list_other_replicas SED_SCRIPT BROKERS: prints the brokers with a replica of the selected partitions, except BROKERS and this one.
 list_other_replicas() {
-  local name
   for name in $(sed -En "$1" <<< "$partitions" | grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
     has_word "$BROKER_ID $2" "$name" || echo "$name"
   done | xargs
@@ -830,7 +828,6 @@ list_awaited() {
 }
 
 fail_as_waiting() {
-  local down
   down=$(list_unreachable "${PEER_VOTERS-}")
   fail "waiting for ${down:-${PEERS%% *}}. Check its instance, DNS record and port."
 }
@@ -861,8 +858,8 @@ step_elect-leaders() {
     [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
     ask_peers elect_unclean
   fi
-  # Take over from the runner, which could otherwise start the broker at the same time. It continues with the later steps.
-  STEPS=${STEPS/ start*/ start} boot_once
+  # Take over from the runner, which could otherwise start the broker at the same time. It continues with `verify`.
+  STEPS=${STEPS%verify*} boot_once
 }
 
 # True if this node's controller is in a quorum that never had a topic. All voters that are not lost must have registered. One with

@@ -1052,7 +1052,6 @@ write_files:
       brokers=$(ask_peers list_brokers) || [ "$brokers" ]
     }
     list_unreachable() {
-      local name
       for name in ${1//,/ }; do
         connect "$name" true || echo "$name"
       done | paste -sd ,
@@ -1068,7 +1067,6 @@ write_files:
       [ -z "$others" ] || has_own_data
     }
     list_other_replicas() {
-      local name
       for name in $(sed -En "$1" <<< "$partitions" | grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
         has_word "$BROKER_ID $2" "$name" || echo "$name"
       done | xargs
@@ -1077,7 +1075,6 @@ write_files:
       list_other_replicas "/$NO_LEADER/p" "${LOST-} $brokers"
     }
     fail_as_waiting() {
-      local down
       down=$(list_unreachable "${PEER_VOTERS-}")
       fail "waiting for ${down:-${PEERS%% *}}. Check its instance, DNS record and port."
     }
@@ -1103,7 +1100,7 @@ write_files:
         [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
         ask_peers elect_unclean
       fi
-      STEPS=${STEPS/ start*/ start} boot_once
+      STEPS=${STEPS%verify*} boot_once
     }
     is_new_cluster() {
       local found
