@@ -69,6 +69,11 @@ import Testing
     #expect(outcome.output == (isDone ? "1 join_quorum\n2 join_quorum\n" : ""))
   }
 
+  @Test func `a failed quorum query does not count as a complete set of voters`() throws {
+    let outcome = try run(". '\(Self.commands)/OnNode/controllers.sh'; list_quorum() { false; }; DYNAMIC_QUORUM=yes check_voters 1 2")
+    #expect(outcome.output == "the controller quorum is unavailable\n")
+  }
+
   @Test func `the temporary directory is removed while a job's subshell still writes to it`() throws {
     let outcome = try run(
       """

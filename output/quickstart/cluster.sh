@@ -6216,8 +6216,8 @@ report_status() {
   if [ "$problems" ] || [[ " $registered " != *" $1 "* ]]; then
     find_causes
   elif [ -z "${2-}" ]; then
-    check_cluster '' | sed 's/^/cluster: /'
-    check_voters $VOTERS | sed 's/^/cluster: /'
+    # Both report an unavailable quorum.
+    { check_cluster ''; check_voters $VOTERS; } | uniq | sed 's/^/cluster: /'
   fi
 }
 
@@ -6786,11 +6786,11 @@ check_quorum() {
     }' || echo "the controller quorum is unavailable"
 }
 
-# check_voters BROKER...: reports the brokers whose controller is not a voter. An unavailable quorum is left to check_quorum.
+# check_voters BROKER...: reports the brokers whose controller is not a voter.
 check_voters() {
   local voters broker
   if [ -z "$DYNAMIC_QUORUM" ]; then return; fi
-  voters=$(list_quorum | awk '$2 == "voter" {print $1}') || return 0
+  voters=$(list_quorum | awk '$2 == "voter" {print $1}') || { echo "the controller quorum is unavailable" && return; }
   for broker in "$@"; do
     grep -qxE "$broker|$((broker + 10000))" <<< "$voters" ||
       echo "the controller of broker $broker is not a voter, so the quorum tolerates fewer failures. Render, and run roll."

@@ -16,11 +16,11 @@ check_quorum() {
     }' || echo "the controller quorum is unavailable"
 }
 
-# check_voters BROKER...: reports the brokers whose controller is not a voter. An unavailable quorum is left to check_quorum.
+# check_voters BROKER...: reports the brokers whose controller is not a voter.
 check_voters() {
   local voters broker
   if [ -z "$DYNAMIC_QUORUM" ]; then return; fi
-  voters=$(list_quorum | awk '$2 == "voter" {print $1}') || return 0
+  voters=$(list_quorum | awk '$2 == "voter" {print $1}') || { echo "the controller quorum is unavailable" && return; }
   for broker in "$@"; do
     grep -qxE "$broker|$((broker + 10000))" <<< "$voters" ||
       echo "the controller of broker $broker is not a voter, so the quorum tolerates fewer failures. Render, and run roll."

@@ -88,8 +88,8 @@ report_status() {
   if [ "$problems" ] || [[ " $registered " != *" $1 "* ]]; then
     find_causes
   elif [ -z "${2-}" ]; then
-    check_cluster '' | sed 's/^/cluster: /'
-    check_voters $VOTERS | sed 's/^/cluster: /'
+    # Both report an unavailable quorum.
+    { check_cluster ''; check_voters $VOTERS; } | uniq | sed 's/^/cluster: /'
   fi
 }
 
