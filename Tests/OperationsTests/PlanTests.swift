@@ -46,27 +46,27 @@ import Testing
     #expect(outcome.errors == "Plan:\n  Terminate i-1.\nContinue? [y/N] Added to the plan: Delete vol-1.\n")
   }
 
-  @Test(arguments: ["NotYet", "Denied"])
-  func `a call that may be retried fails with the status of the AWS CLI`(error: String) throws {
-    let outcome = try run(". '\(Self.commands)/Core/cli.sh'; retrying NotYet sh -c 'echo \(error) >&2; exit 254'")
-    #expect(outcome == Outcome(status: 254, bytes: Data(), errors: "\(error)\n"))
+  @Test(arguments: [("NotYet", Int32(254)), ("Denied", 254), ("+ aws", 0)])
+  func `a call that may be retried keeps its status and its standard error`(error: String, status: Int32) throws {
+    let outcome = try run(". '\(Self.commands)/Core/cli.sh'; retrying NotYet sh -c 'echo \(error) >&2; exit \(status)'")
+    #expect(outcome == Outcome(status: status, bytes: Data(), errors: "\(error)\n"))
   }
 
-  @Test(arguments: [true, false])
-  func `once the cluster has grown, it is healthy only after each controller is a voter again`(isDone: Bool) throws {
+  @Test(arguments: ["prepared", "voters-added", "done"])
+  func `once the quorum has grown, the cluster is healthy only after each controller is a voter again`(progress: String) throws {
     let outcome = try run(
       """
       . '\(Self.commands)/Checks/health.sh'; . '\(Self.commands)/Stages/voters.sh'
       VOTERS='1 2' STAGE_REPAIR=repair_voters CALM=0 blank_brokers='' remaining_volumes='' next_report=999
       update_dns() { :; }; instances() { echo i-1; }; nodes() { echo 1 2; }; node() { echo host; }
-      is_stage() { \(isDone); }
+      is_stage() { [ "$1" = \(progress) ]; }
       call_node() { [[ $2 != check_voters || -e joined ]] || echo 'the controller of broker 2 is not a voter, so'; }
       run_stage_step() { echo "$1 $2" | tee joined; }
       is_healthy '' '' || is_healthy '' ''
       """
     )
     #expect(outcome.status == 0)
-    #expect(outcome.output == (isDone ? "1 join_quorum\n2 join_quorum\n" : ""))
+    #expect(outcome.output == (progress == "prepared" ? "" : "1 join_quorum\n2 join_quorum\n"))
   }
 
   @Test func `a failed quorum query does not count as a complete set of voters`() throws {

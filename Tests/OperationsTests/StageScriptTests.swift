@@ -31,7 +31,7 @@ import Testing
       instances | wc -l
       volumes | comm -12 - data | wc -l
       grep -o 'min.insync.replicas=.' lab/calls
-      grep done$ output/$CLUSTER/launched-in
+      grep -e done$ -e added$ output/$CLUSTER/launched-in
       """,
       "grow-\(form)",
       more
@@ -48,6 +48,7 @@ import Testing
         min.insync.replicas=1
         min.insync.replicas=2
         stage 1 done
+        stage 2 voters-added
         stage 2 done
 
         """,

@@ -434,12 +434,12 @@ ignore_error() { or_empty "$@" > /dev/null; }
 retrying() {
   local error status
   for _ in {1..24}; do
-    { error=$("${@:2}" 2>&1 >&3 3>&-); } 3>&1 && return
-    status=$?
-    [[ $error =~ $1 ]] || break
+    status=0
+    { error=$("${@:2}" 2>&1 >&3 3>&-) || status=$?; } 3>&1
+    [[ $status != 0 && $error =~ $1 ]] || break
     sleep 5
   done
-  echo "$error" >&2
+  if [ "$error" ]; then echo "$error" >&2; fi
   return $status
 }
 
@@ -4116,8 +4116,9 @@ is_healthy() {
     problems="$instance is unreachable: $(tail -n 1 "$scratch/error")"
     [[ $problems != *AccessDenied* ]] || fail "$problems"
   done
-  # A repair removes the old voter entry before it adds the new one, and can fail in between.
-  if [[ -z $problems && $STAGE_REPAIR ]] && is_stage 'done'; then
+  # A repair removes the old voter entry before it adds the new one, and can fail in between. Until add_voters has run, voters are
+  # expected to be missing.
+  if [[ -z $problems && $STAGE_REPAIR ]] && { is_stage voters-added || is_stage 'done'; }; then
     problems=$(call_node "$instance" check_voters $(nodes broker "broker=$VOTERS" "broker!=$1") | cut -d , -f 1) || problems="$instance is unreachable"
   fi
   if [ -z "$problems" ]; then
@@ -5403,6 +5404,7 @@ tag_restored_volumes() {
   wait_until are_unlisted "$outdated"
   # The history must describe the restored data: a broker that it lists counts as lost if it has no volume.
   forget_lines '^up '
+  forget_lines ' voters-added$'
   if [[ $STAGE && $fits = yes ]]; then remember "stage $STAGE started" && remember "stage $STAGE prepared"; fi
   if [[ $requires = during/* ]]; then forget_lines "^stage $STAGE done"; fi
 }

@@ -184,6 +184,7 @@ tag_restored_volumes() {
   wait_until are_unlisted "$outdated"
   # The history must describe the restored data: a broker that it lists counts as lost if it has no volume.
   forget_lines '^up '
+  forget_lines ' voters-added$'
   if [[ $STAGE && $fits = yes ]]; then remember "stage $STAGE started" && remember "stage $STAGE prepared"; fi
   if [[ $requires = during/* ]]; then forget_lines "^stage $STAGE done"; fi
 }

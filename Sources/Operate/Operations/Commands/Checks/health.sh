@@ -24,8 +24,9 @@ is_healthy() {
     problems="$instance is unreachable: $(tail -n 1 "$scratch/error")"
     [[ $problems != *AccessDenied* ]] || fail "$problems"
   done
-  # A repair removes the old voter entry before it adds the new one, and can fail in between.
-  if [[ -z $problems && $STAGE_REPAIR ]] && is_stage 'done'; then
+  # A repair removes the old voter entry before it adds the new one, and can fail in between. Until add_voters has run, voters are
+  # expected to be missing.
+  if [[ -z $problems && $STAGE_REPAIR ]] && { is_stage voters-added || is_stage 'done'; }; then
     problems=$(call_node "$instance" check_voters $(nodes broker "broker=$VOTERS" "broker!=$1") | cut -d , -f 1) || problems="$instance is unreachable"
   fi
   if [ -z "$problems" ]; then

@@ -56,12 +56,12 @@ ignore_error() { or_empty "$@" > /dev/null; }
 retrying() {
   local error status
   for _ in {1..24}; do
-    { error=$("${@:2}" 2>&1 >&3 3>&-); } 3>&1 && return
-    status=$?
-    [[ $error =~ $1 ]] || break
+    status=0
+    { error=$("${@:2}" 2>&1 >&3 3>&-) || status=$?; } 3>&1
+    [[ $status != 0 && $error =~ $1 ]] || break
     sleep 5
   done
-  echo "$error" >&2
+  if [ "$error" ]; then echo "$error" >&2; fi
   return $status
 }
 

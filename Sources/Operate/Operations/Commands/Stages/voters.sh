@@ -12,6 +12,7 @@ add_voters() {
   wait_until are_controllers_caught_up
   log "All controllers have caught up. Making them voters."
   for broker in $VOTERS; do wait_until run_stage_step "$broker" join_quorum "$(node "$broker" host)"; done
+  remember "stage $STAGE voters-added"
 }
 
 are_controllers_caught_up() {
