@@ -33,7 +33,8 @@ extension Program {
     if !examples.isEmpty {
       lines.append(".SH EXAMPLES")
       let texts = examples.map { example in
-        "\(roff(example.summary)):\n.PP\n.RS 4\n.nf\n\(escaped("\(example.program ?? name) \(example.arguments)"))\n.fi\n.RE"
+        let command = textLine(escaped("\(example.program ?? name) \(example.arguments)"))
+        return "\(roff(example.summary)):\n.PP\n.RS 4\n.nf\n\(command)\n.fi\n.RE"
       }
       lines.append(texts.joined(separator: "\n.PP\n"))
     }
@@ -54,8 +55,11 @@ private func entry(_ label: String, _ text: String) -> [String] { [".TP", label,
 private func roff(_ text: String) -> String {
   let parts = text.bytewise.split(separator: "`", omittingEmptySubsequences: false).map { escaped(String($0)) }
   let line = parts.enumerated().map { $0.offset % 2 == 1 ? "\\fB\($0.element)\\fR" : $0.element }.joined()
-  return line.bytewise.hasPrefix(".") ? "\\&" + line : line
+  return textLine(line)
 }
+
+/// Keeps a leading dot from starting a request.
+private func textLine(_ line: String) -> String { line.bytewise.hasPrefix(".") ? "\\&" + line : line }
 
 /// Escapes the characters that roff would interpret or print differently (groff_char(7)).
 private func escaped(_ text: String) -> String {

@@ -105,6 +105,13 @@ import Testing
     #expect(try Scratch().run(["completion", "--manual-page"]).output.hasPrefix(".TH KAFKA-CLOUD-INIT 1 "))
   }
 
+  @Test(.enabled(if: isInstalled("mandoc"), "mandoc is not installed"))
+  func `mandoc reads the manual page without a warning`() throws {
+    let scratch = try Scratch()
+    try scratch.write(scratch.run(["completion", "--manual-page"]).output, to: "page.1")
+    #expect(try scratch.shell("mandoc -T lint -W warning page.1") == Outcome(status: 0, bytes: Data(), errors: ""))
+  }
+
   // MARK: The shells
 
   /// Marks the end of one line's completions.
