@@ -281,6 +281,11 @@ extension ClusterScriptTests {
         policy=$(aws dlm get-lifecycle-policies --target-tags kafka-backup=run-backed-up --query 'Policies[].PolicyId' --output text)
         aws dlm get-lifecycle-policy --policy-id $policy | grep -oE '"Interval": '$days
       done
+      # Only the plan's call fails.
+      fault 'dlm get-lifecycle-policy *Days*' 'An error occurred (InternalServerException)'
+      draw --set backup.days=1
+      failed cluster launch --no-wait | grep -o 'its retention was not changed'
+      aws dlm get-lifecycle-policy --policy-id $policy | grep -o '"Interval": 30'
       # Root volumes are not tagged.
       marked
       draw
@@ -298,6 +303,8 @@ extension ClusterScriptTests {
         dlm create-lifecycle-policy
         "Interval": 7
         dlm update-lifecycle-policy
+        "Interval": 30
+        its retention was not changed
         "Interval": 30
         3
         dlm delete-lifecycle-policy

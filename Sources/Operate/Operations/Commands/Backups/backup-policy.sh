@@ -38,6 +38,7 @@ make_backup() {
 update_backup_policy() {
   local policy role=''
   policy=${planned_policy:-$(find_backup_policy)} || return
+  if [[ $policy && -z $planned_policy ]]; then check_retention_kept "$policy" || return; fi
   if [ "$BOUNDARY" ]; then
     has_role "$BACKUP_ROLE" || role=new
     make_role "$BACKUP_ROLE" "$BACKUP_TRUST" || return
@@ -58,6 +59,13 @@ update_backup_policy() {
   fi
   aws dlm create-lifecycle-policy --description "$BACKUP_NAME" --state ENABLED --tags "kafka-cluster=$CLUSTER" \
     --execution-role-arn "$role" --policy-details "$LIFECYCLE" > /dev/null
+}
+
+# check_retention_kept POLICY: the plan could not read this policy, so it has not asked whether backups may expire sooner.
+check_retention_kept() {
+  local days
+  days=$(aws dlm get-lifecycle-policy --policy-id "$1" --query 'Policy.PolicyDetails.Schedules[0].RetainRule.Interval') || return
+  [ "$days" = "$BACKUP_DAYS" ] || { log "the plan could not read $1, so its retention was not changed. Try again." && return 1; }
 }
 
 find_backup_policy() { backup_policies "$CLUSTER" id; }
