@@ -53,7 +53,7 @@ import Testing
   }
 
   @Test(arguments: ["prepared", "voters-added", "done"])
-  func `once the quorum has grown, the cluster is healthy only after each controller is a voter again`(progress: String) throws {
+  func `a grown quorum is healthy only after each controller is a voter again`(progress: String) throws {
     let outcome = try run(
       """
       . '\(Self.commands)/Checks/health.sh'; . '\(Self.commands)/Stages/voters.sh'
@@ -70,7 +70,9 @@ import Testing
   }
 
   @Test func `a failed quorum query does not count as a complete set of voters`() throws {
-    let outcome = try run(". '\(Self.commands)/OnNode/controllers.sh'; list_quorum() { false; }; DYNAMIC_QUORUM=yes check_voters 1 2")
+    let outcome = try run(
+      ". '\(Self.commands)/OnNode/controllers.sh'; list_quorum() { false; }; DYNAMIC_QUORUM=yes check_voters 1 2"
+    )
     #expect(outcome.output == "the controller quorum is unavailable\n")
   }
 
