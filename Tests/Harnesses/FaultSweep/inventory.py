@@ -55,6 +55,9 @@ def take(account: Account, lab: Files) -> Inventory:
     }
     # With `identity: volume`, an instance is the broker whose volume it has.
     claims = {one["instance"]: {"kafka-broker-id": one["tags"]["kafka-broker-id"]} for one in volumes.values() if "kafka-broker-id" in one["tags"]}
+    zones = account.backend("route53").zones.values()
+    # A plan names the records in the user's zone and in the script's. Those in a stack's zone belong to the stack.
+    planned_zones = [zone for zone in zones if zone.caller_reference == "own" or "kafka-cloud-init" in (zone.comment or "")]
     return with_neighbor_apart({
         "volume": volumes,
         "instance": {
@@ -92,12 +95,12 @@ def take(account: Account, lab: Files) -> Inventory:
         "instance profile": {one.name: {"roles": [role.name for role in one.roles]} for one in iam.instance_profiles.values()},
         "DNS record": {
             one.name.rstrip(".").replace("\\052", "").lstrip("*"): {"brokers": [brokers.get(address) for address in one.records], "_addresses": list(one.records)}
-            for zone in account.backend("route53").zones.values() if zone.caller_reference for one in zone.rrsets if one.type == "A"
+            for zone in planned_zones for one in zone.rrsets if one.type == "A"
         },
         # moto leaves a stack's hosted zone behind.
         "hosted zone": {
-            zone.id: {"name": zone.name.rstrip("."), "records": [] if zone.caller_reference else sorted(f"{one.type} {one.name}" for one in zone.rrsets)}
-            for zone in account.backend("route53").zones.values()
+            zone.id: {"name": zone.name.rstrip("."), "records": [] if zone in planned_zones else sorted(f"{one.type} {one.name}" for one in zone.rrsets)}
+            for zone in zones
             if "kafka-cloud-init" in (zone.comment or "") or any(zone in stack.resource_map._parsed_resources.values() for stack in stacks.stacks.values())
         },
         "parameter": {
