@@ -394,6 +394,9 @@ SCENARIOS = {
     # A stage adds the same calls to `roll` in each form.
     "first-stage": Scenario("roll", Cluster.before_first_stage, [serves, keeps_volumes, has_stage_backups], forms=["cloudformation"]),
     "second-stage": Scenario("roll", Cluster.before_second_stage, [serves, keeps_volumes, has_stage_backups], forms=["cloudformation"]),
+    # `roll`, `first-stage` and `secured-launch` have the faults of these calls.
+    "enable-security": Scenario("roll", edited("--set=security={plaintext: everybody}"), [serves, keeps_volumes, has_ca], forms=FORMS[:3],
+                                faulted_forms=[]),
     "secured-launch": Scenario("launch", rendered, [serves, has_ca], settings=SECURED, forms=KEY_FORMS),
     "secured-relaunch": Scenario("launch", deleted, [serves, keeps_volumes, has_ca], settings=SECURED, forms=KEY_FORMS),
     "secured-discard": Scenario("delete --and-data --no-snapshot", launched, [is_deleted, has_no_volumes], discards_data=True,

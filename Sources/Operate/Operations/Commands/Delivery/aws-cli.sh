@@ -68,6 +68,7 @@ make_prerequisites() {
 }
 
 deploy() {
+  create_ca
   make_launch_resources
   make_volumes
   make_groups
