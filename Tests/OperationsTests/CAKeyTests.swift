@@ -168,3 +168,28 @@ import Testing
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
 }
+
+extension ClusterScriptTests {
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `an unusable CA stops a command before it touches a broker or a volume`() throws {
+    let outcome = try runLaunched(
+      """
+      \(Self.snapshots)
+      back_up 2026-12-21T03:00
+      before=$(instances; volumes)
+      aws kms schedule-key-deletion --key-id "$(aws kms list-aliases --output text \\
+        --query "Aliases[?AliasName=='alias/kafka-shop'].[TargetKeyId]")" > /dev/null
+      failed cluster restore 2026-12-21 --dry-run | grep -o 'If the key no longer exists' || true
+      aws ssm delete-parameter --name /kafka-cloud-init/shop
+      failed cluster replace 1 | grep -o 'has been deleted' || true
+      draw --allow-zone-change 2 --set 'nodes.zones=[ap-northeast-2a, ap-northeast-2c, ap-northeast-2c]'
+      failed cluster relocate 2 --blank-volumes | grep -o 'has been deleted'
+      [ "$before" = "$(instances; volumes)" ]
+      """,
+      "launch-template",
+      "security: {}"
+    )
+    #expect(outcome.output == "If the key no longer exists\nhas been deleted\nhas been deleted\n")
+    #expect(outcome.status == 0, "\(outcome.errors)")
+  }
+}

@@ -36,6 +36,18 @@ import Testing
 
     """
 
+  @Test func `a CA that disappears after the plan is not replaced`() throws {
+    let outcome = try run(
+      """
+      CLUSTER=shop AUTHORITY_PARAMETER=/ca
+      . '\(Self.commands)/Security/ca-parameter.sh'
+      review_plan
+      create_ca
+      """
+    )
+    #expect(outcome.errors.contains("refusing to create /ca, because the plan did not show that"))
+  }
+
   @Test func `an approved plan is applied, and a resource that the command created can join it`() throws {
     let outcome = try run(
       Self.planned

@@ -121,6 +121,7 @@ import Testing
       draw
       seq 3 > lab/brokers
       aws ssm put-parameter --name /kafka-cloud-init/$CLUSTER --type SecureString --value 'another CA' > /dev/null
+      failed cluster authority | grep -o 'different CA'
       failed cluster roll
       aws ssm delete-parameter --name /kafka-cloud-init/$CLUSTER
       cluster roll > /dev/null
@@ -133,6 +134,7 @@ import Testing
     )
     #expect(
       outcome.output == """
+        different CA
         cluster.sh: /kafka-cloud-init/grow-secured holds a different CA than the running broker. If no cluster uses that parameter, delete it.
         the CA 1
         alias/kafka-grow-secured

@@ -4874,6 +4874,7 @@ run_replace() {
   difference=${instance:+$(instance_difference "$1" "$instance")}
   if [ "$volume" ]; then
     check_templates "$1"
+    check_ca_exists
     plan_requirements
     if [ "$BACKUP_TAG" ]; then plan_backup_tags; fi
   else
@@ -5337,6 +5338,7 @@ plan_restore() {
   plan_action untag "$restored" "Remove the tag kafka-restore from $restored at the end."
   plan_set_aside "$outdated"
   plan_step "Deploy the rendered files. That plan depends on the restored volumes, so it is shown once they exist."
+  plan_ca
   plan_restore_deploy "$sources"
   plan_dns "$(instances broker "id=$stale")"
   instances broker,id "id=$stale" | while read -r broker instance; do

@@ -108,6 +108,7 @@ plan_restore() {
   plan_action untag "$restored" "Remove the tag kafka-restore from $restored at the end."
   plan_set_aside "$outdated"
   plan_step "Deploy the rendered files. That plan depends on the restored volumes, so it is shown once they exist."
+  plan_ca
   plan_restore_deploy "$sources"
   plan_dns "$(instances broker "id=$stale")"
   instances broker,id "id=$stale" | while read -r broker instance; do

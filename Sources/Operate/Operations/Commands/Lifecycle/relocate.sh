@@ -21,6 +21,8 @@ run_relocate() {
   plan_set_aside "$old_volumes"
   for broker in $blank; do plan_step "Give broker $broker a blank volume in $(node "$broker" zone), and fill it from the other brokers."; done
   load_deployment
+  check_ca_exists
+  plan_ca
   plan_volume_release "$blank"
   # Neither CloudFormation nor Terraform can plan to change the zone of the old volumes.
   plan_step "Deploy the rendered files. That plan depends on the new volumes, so it is shown once the old ones are set aside."

@@ -5,6 +5,7 @@
 run_authority() {
   local is_replacement=''
   take_lock
+  check_ca_parameter
   (check_ca_exists) || is_replacement=yes
   if [ "$is_replacement" ]; then plan_question "Create a new CA? All nodes and clients must then switch to it."; fi
   plan_ca_creation
@@ -57,7 +58,8 @@ plan_ca_creation() {
   local key
   key=$(current_ca_key) || exit
   if [ -z "$key" ]; then
-    plan_step "Create the certificate authority (CA) in the parameter $AUTHORITY_PARAMETER, encrypted with the KMS key $AUTHORITY_KEY."
+    plan_action create "$AUTHORITY_PARAMETER" \
+      "Create the certificate authority (CA) in the parameter $AUTHORITY_PARAMETER, encrypted with the KMS key $AUTHORITY_KEY."
   elif ! is_planned delete "$AUTHORITY_PARAMETER" && is_key_deleted "$key"; then
     load_snapshots
     [ -z "$INSTANCES$DATA_VOLUMES$RESTORE_VOLUMES$SNAPSHOTS" ] ||
@@ -78,6 +80,8 @@ create_ca() {
   elif [ "$key" ]; then
     remember authority
     return
+  else
+    require_planned create "$AUTHORITY_PARAMETER"
   fi
   text=$(read_first_ca) || exit
   if [ -z "$text" ]; then text=$(generate_ca) || exit; fi
