@@ -6,7 +6,7 @@ def install() -> None:
     keep_user_data()
     inherit_source_version()
     follow_latest_version()
-    ignore_new_dependencies()
+    ignore_creation_attributes()
     keep_retained()
     keep_policies()
     keep_zones_private()
@@ -64,17 +64,18 @@ def follow_latest_version():
     LaunchTemplate.get_cfn_attribute = lambda self, name: "$Latest" if name == "LatestVersionNumber" else get(self, name)
 
 
-def ignore_new_dependencies():
-    """CloudFormation leaves a resource alone if only its DependsOn changes; moto would delete it and create it again."""
+def ignore_creation_attributes():
+    """CloudFormation leaves a resource alone if only its DependsOn or CreationPolicy changes (CloudFormation user guide, "CreationPolicy
+    attribute"); moto would delete it and create it again."""
     from moto.cloudformation.parsing import ResourceMap
 
-    compare = ResourceMap.build_resource_diff
+    compare, ignored = ResourceMap.build_resource_diff, {"CreationPolicy": None, "DependsOn": None}
 
     def compared(self, template, parameters=None):
         actions = compare(self, template, parameters)
         for name in list(actions["Modify"]):
             old, new = self._resource_json_map[name], template["Resources"][name]
-            if old != new and old | {"DependsOn": None} == new | {"DependsOn": None}:
+            if old != new and old | ignored == new | ignored:
                 actions["Modify"].remove(name)
         return actions
 
