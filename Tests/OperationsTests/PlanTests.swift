@@ -48,6 +48,24 @@ import Testing
     #expect(outcome.errors.contains("refusing to create /ca, because the plan did not show that"))
   }
 
+  @Test func `a CA that is listed late is created only once`() throws {
+    let outcome = try run(
+      """
+      CLUSTER=shop AUTHORITY_PARAMETER=/ca AUTHORITY_KEY=alias/own
+      . '\(Self.commands)/Security/ca-parameter.sh'
+      remember() { :; }; read_first_ca() { echo CA; }; aws() { cat >> calls; }
+      touch key
+      current_ca_key() { cat key; }; sleep() { echo alias/own > key; }
+      plan_ca_creation >&2
+      review_plan >&2
+      create_ca >&2
+      ensure_ca_key >&2
+      """
+    )
+    #expect(outcome.output == "CA\n")
+    #expect(outcome.status == 0, "\(outcome.errors)")
+  }
+
   @Test func `an approved plan is applied, and a resource that the command created can join it`() throws {
     let outcome = try run(
       Self.planned

@@ -13,7 +13,6 @@ run_authority() {
   review_plan
   upload_bundle
   create_ca
-  verify has_ca_parameter
   if [ -z "$is_replacement" ]; then return; fi
   log "To switch to the new CA, run the first command on all nodes at the same time. Once the brokers are up, run the second on each node:"
   log "  sudo kafka-node certificates && sudo systemctl restart kafka-node"
@@ -93,6 +92,8 @@ create_ca() {
   echo "$text" | aws ssm put-parameter --key-id "$key" --name "$AUTHORITY_PARAMETER" --type SecureString --tier Intelligent-Tiering \
     --description "$KEY_DESCRIPTION" --value file:///dev/stdin > /dev/null || exit
   remember authority
+  # The subshell keeps the resources that the plan has loaded.
+  (verify has_ca_parameter) || exit
 }
 
 generate_ca() {
@@ -118,7 +119,6 @@ ensure_ca_key() {
   local key current text
   if [ "${ca_job-}" ]; then wait "$ca_job" || true; fi
   create_ca
-  verify has_ca_parameter
   key=$(intended_ca_key)
   current=$(current_ca_key)
   if [ "$key" = alias/aws/ssm ] || [ "$current" = "$key" ]; then return; fi
