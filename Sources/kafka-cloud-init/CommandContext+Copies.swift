@@ -37,6 +37,7 @@ extension CommandContext {
   {
     let changed = changedPaths(of: copy)
     if changed.isEmpty { return nil }
+    if inheritSameName(copy.cluster, original.cluster) { return .note }
     let changesNodes = changed.contains { $0.bytewise.hasPrefix("broker") }
     if original.replacesDraft || !changesNodes || !isPlainCopy(copy.cluster, of: original.cluster, at: path) {
       return changedPaths(of: original).isEmpty ? .warning : .note
@@ -44,6 +45,12 @@ extension CommandContext {
     // A draft skips the checks of a change, so it may not replace files that are certainly the original's.
     let areFilesItsOwn = original.cluster.nodes.allSatisfy { original.rollout.changes[$0.id]?.action == .nothing }
     return copy.replacesDraft && areFilesItsOwn ? .error : .warning
+  }
+
+  /// Whether one file names both clusters, as with a profile and the overlay that `extends` it.
+  private func inheritSameName(_ first: Cluster, _ second: Cluster) -> Bool {
+    let files = [first, second].compactMap { $0.location.flatMap { canonicalPath(of: $0.source.name) } }
+    return files.count == 2 && files[0] == files[1]
   }
 
   /// Whether the original declares the name itself, in profiles/ or beside the copy.

@@ -43,6 +43,17 @@ import Testing
     #expect(outcome.status == 0 && !outcome.errors.contains("[duplicate-cluster]"), "\(outcome.errors)")
   }
 
+  @Test(arguments: [("kraft-dev", "live"), ("live", "kraft-dev")])
+  func `a profile and its overlay get only a note about their shared directory`(rendered: String, checked: String)
+    throws
+  {
+    let scratch = try Scratch()
+    try scratch.write("extends: kraft-dev.yaml\nbroker: {num.io.threads: 9}\n", to: "profiles/live.yaml")
+    try #require(scratch.run(["render", rendered]).status == 0)
+    let errors = try scratch.run(["check", checked]).errors
+    #expect(errors.contains("note: profiles/\(rendered).yaml also has the cluster name"), "\(errors)")
+  }
+
   @Test func `the search for a copied profile does not parse unrelated YAML files`() throws {
     let outcome = try Scratch().shell(
       """
