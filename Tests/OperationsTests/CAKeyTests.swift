@@ -171,6 +171,24 @@ import Testing
 
 extension ClusterScriptTests {
   @Test(.enabled(if: hasAWS, missingAWS))
+  func `a roll that cannot create the CA terminates no broker, and the next one creates it`() throws {
+    let outcome = try runLaunched(
+      """
+      before=$(instances)
+      draw --set 'security={plaintext: everybody}'
+      fault 'ssm put-parameter --key-id*' 'An error occurred (InternalServerError)'
+      failed cluster roll --yes | grep -o InternalServerError
+      [ "$before" = "$(instances)" ]
+      rm lab/fail
+      cluster roll --yes > /dev/null
+      aws ssm get-parameter --name /kafka-cloud-init/shop --query Parameter.Version
+      """,
+      "cloudformation"
+    )
+    #expect(outcome.output == "InternalServerError\n1\n", "\(outcome.errors)")
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
   func `an unusable CA stops a command before it touches a broker or a volume`() throws {
     let outcome = try runLaunched(
       """
@@ -181,7 +199,7 @@ extension ClusterScriptTests {
         --query "Aliases[?AliasName=='alias/kafka-shop'].[TargetKeyId]")" > /dev/null
       failed cluster restore 2026-12-21 --dry-run | grep -o 'If the key no longer exists' || true
       aws ssm delete-parameter --name /kafka-cloud-init/shop
-      failed cluster replace 1 | grep -o 'has been deleted' || true
+      failed cluster replace 1 | grep -o 'does not exist' || true
       draw --allow-zone-change 2 --set 'nodes.zones=[ap-northeast-2a, ap-northeast-2c, ap-northeast-2c]'
       failed cluster relocate 2 --blank-volumes | grep -o 'has been deleted'
       [ "$before" = "$(instances; volumes)" ]
@@ -189,7 +207,7 @@ extension ClusterScriptTests {
       "launch-template",
       "security: {}"
     )
-    #expect(outcome.output == "If the key no longer exists\nhas been deleted\nhas been deleted\n")
+    #expect(outcome.output == "If the key no longer exists\ndoes not exist\nhas been deleted\n")
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
 }

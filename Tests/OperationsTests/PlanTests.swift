@@ -48,6 +48,33 @@ import Testing
     #expect(outcome.errors.contains("refusing to create /ca, because the plan did not show that"))
   }
 
+  @Test func `a failed listing does not count as a deleted CA`() throws {
+    let outcome = try run(
+      """
+      CLUSTER=shop AUTHORITY_PARAMETER=/ca
+      . '\(Self.commands)/Security/ca-parameter.sh'
+      take_lock() { :; }; check_ca_parameter() { :; }; aws() { return 254; }; plan_question() { echo "$1"; }
+      run_authority
+      """
+    )
+    #expect(outcome.status == 254 && outcome.output.isEmpty, "\(outcome)")
+  }
+
+  @Test(arguments: [("key-of-orders", true), ("alias/kafka-shop", false)])
+  func `an earlier version's CA can use another cluster's KMS key if the profile names it`(key: String, isOwn: Bool)
+    throws
+  {
+    let outcome = try run(
+      """
+      CLUSTER=shop AUTHORITY_PARAMETER=/ca AUTHORITY_KEY=\(key)
+      . '\(Self.commands)/Security/ca-parameter.sh'
+      aws() { echo key-of-orders None; }; or_empty() { echo Authority of the Kafka cluster orders; }
+      check_ca_owner
+      """
+    )
+    #expect(isOwn ? outcome.status == 0 : outcome.errors.contains("belongs to the cluster orders"), "\(outcome)")
+  }
+
   @Test func `a CA that is listed late is created only once`() throws {
     let outcome = try run(
       """

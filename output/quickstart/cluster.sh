@@ -2572,6 +2572,8 @@ apply() {
   tag_cluster_id
   remember_identity
   deploy
+  # A stack or module also deploys without the CA, but no new instance would start.
+  create_ca
   launch_instances "$1"
   remember "up $BROKERS"
   load_resources
@@ -4874,7 +4876,7 @@ run_replace() {
   difference=${instance:+$(instance_difference "$1" "$instance")}
   if [ "$volume" ]; then
     check_templates "$1"
-    check_ca_exists
+    require_ca
     plan_requirements
     if [ "$BACKUP_TAG" ]; then plan_backup_tags; fi
   else
@@ -5947,6 +5949,7 @@ take_final_snapshots() {
 
 # ==> no-ca-parameter.sh <==
 # Stands in for ca-parameter.sh, for a cluster without a CA in Parameter Store.
+require_ca() { :; }
 check_ca_exists() { :; }
 plan_ca() { :; }
 create_ca() { :; }

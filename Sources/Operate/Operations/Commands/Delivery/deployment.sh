@@ -62,6 +62,8 @@ apply() {
   tag_cluster_id
   remember_identity
   deploy
+  # A stack or module also deploys without the CA, but no new instance would start.
+  create_ca
   launch_instances "$1"
   remember "up $BROKERS"
   load_resources

@@ -34,7 +34,7 @@ check_not_shrunk() {
 # while_watching COMMAND...: runs the deployment COMMAND, which blocks until the brokers are up. In the background, creates the CA and
 # volumes, and prints boot errors before a rollback can terminate the instances.
 while_watching() {
-  local watcher status=0
+  local ca_job watcher status=0
   create_ca &
   ca_job=$!
   watch_deployment > /dev/null &
@@ -42,7 +42,12 @@ while_watching() {
   "$@" >&2 || status=$?
   kill $watcher 2> /dev/null || true
   wait $watcher || true
-  if [ $status != 0 ]; then (load_resources && report_boot_errors) || true; fi
+  if [ $status = 0 ]; then
+    # If this job has failed, `apply` tries again.
+    wait $ca_job || true
+  else
+    (load_resources && report_boot_errors) || true
+  fi
   return $status
 }
 

@@ -12,7 +12,7 @@ run_replace() {
   difference=${instance:+$(instance_difference "$1" "$instance")}
   if [ "$volume" ]; then
     check_templates "$1"
-    check_ca_exists
+    require_ca
     plan_requirements
     if [ "$BACKUP_TAG" ]; then plan_backup_tags; fi
   else

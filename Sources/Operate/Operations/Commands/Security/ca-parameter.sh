@@ -6,8 +6,11 @@ run_authority() {
   local is_replacement=''
   take_lock
   check_ca_parameter
-  (check_ca_exists) || is_replacement=yes
-  if [ "$is_replacement" ]; then plan_question "Create a new CA? All nodes and clients must then switch to it."; fi
+  if is_ca_lost; then
+    is_replacement=yes
+    plan_step "The CA of the running brokers has been deleted."
+    plan_question "Create a new CA? All nodes and clients must then switch to it."
+  fi
   plan_ca_creation
   plan_bundle
   review_plan
@@ -26,23 +29,34 @@ run_authority() {
 
 has_ca_parameter() { [ "$(current_ca_key)" ] || unmet "Parameter Store does not list $AUTHORITY_PARAMETER"; }
 
-# Exits if brokers are running but their CA was deleted. Nodes with a new CA would not trust them.
-check_ca_exists() {
-  local key instance had_ca='' unreachable=''
-  # The plan has checked this, and the instances that were launched since are waiting for the CA.
-  if is_approved; then return; fi
+# For a command that launches an instance, but creates no CA.
+require_ca() {
+  local key
   key=$(current_ca_key) || exit
-  if [ "$key" ] || [ -z "$INSTANCES" ]; then return; fi
-  key=$(read_first_ca) || exit
-  if [ "$key" ]; then return; fi
-  if grep -qsx authority launched-in; then had_ca=yes; fi
-  for instance in $(instances id state=running); do
-    if [ "$had_ca" ]; then break; fi
-    had_ca=$(call_node "$instance" has_ca) || unreachable="$unreachable $instance"
-  done
-  [ -z "$had_ca" ] || fail "the certificate authority of the running brokers, $AUTHORITY_PARAMETER, has been deleted." \
+  [ "$key" ] || fail "the certificate authority $AUTHORITY_PARAMETER does not exist, so a new instance could not start. Run $self authority."
+}
+
+check_ca_exists() {
+  ! is_ca_lost || fail "the certificate authority of the running brokers, $AUTHORITY_PARAMETER, has been deleted." \
     "To replace it, run $self authority."
+}
+
+# Whether brokers are running but their CA was deleted. Nodes with a new CA would not trust them. Plans a question if that is unknown.
+is_ca_lost() {
+  local key instance had_ca unreachable=''
+  # The plan has checked this, and the instances that were launched since are waiting for the CA.
+  if is_approved; then return 1; fi
+  key=$(current_ca_key) || exit
+  if [ "$key" ] || [ -z "$INSTANCES" ]; then return 1; fi
+  key=$(read_first_ca) || exit
+  if [ "$key" ]; then return 1; fi
+  if grep -qsx authority launched-in; then return 0; fi
+  for instance in $(instances id state=running); do
+    had_ca=$(call_node "$instance" has_ca) || unreachable="$unreachable $instance"
+    if [ "$had_ca" ]; then return 0; fi
+  done
   if [ "$unreachable" ]; then plan_question "Could not check whether these instances already have a CA:$unreachable. Create a new one?"; fi
+  return 1
 }
 
 # Plans what a deployment does to the CA.
@@ -117,7 +131,6 @@ plan_ca_key() {
 
 ensure_ca_key() {
   local key current text
-  if [ "${ca_job-}" ]; then wait "$ca_job" || true; fi
   create_ca
   key=$(intended_ca_key)
   current=$(current_ca_key)
@@ -136,14 +149,14 @@ read_ca() { aws ssm get-parameter --with-decryption --name "$AUTHORITY_PARAMETER
 # Do not change this text. It identifies existing KMS keys after their alias is deleted.
 KEY_DESCRIPTION="Authority of the Kafka cluster $CLUSTER"
 
-# Prints the other cluster that has created the CA, if a copied profile has kept security.authority_parameter. The parameters of earlier
-# versions have no description, but their KMS key may.
+# other_ca_owner [SHARED_KEY]: prints the other cluster that has created the CA, if a copied profile has kept security.authority_parameter.
+# The parameters of earlier versions have no description, so their KMS key decides, unless it is SHARED_KEY.
 other_ca_owner() {
   local row key description prefix=${KEY_DESCRIPTION% *}
   if [ "$AUTHORITY_PARAMETER" = "/kafka-cloud-init/$CLUSTER" ]; then return; fi
   row=$(aws ssm describe-parameters --parameter-filters "Key=Name,Values=$AUTHORITY_PARAMETER" --query 'Parameters[].[KeyId, Description]') || exit
   read -r key description <<< "$row"
-  if [[ $key && $description != "$prefix "* ]]; then
+  if [[ $key && $key != "${1-}" && $description != "$prefix "* ]]; then
     description=$(or_empty 'NotFound|AccessDenied' aws kms describe-key --key-id "$key" --query KeyMetadata.Description) || exit
   fi
   if [[ $description = "$prefix "* && $description != "$KEY_DESCRIPTION" ]]; then echo "${description##* }"; fi
@@ -151,7 +164,8 @@ other_ca_owner() {
 
 check_ca_owner() {
   local owner
-  owner=$(other_ca_owner)
+  # security.kms_key may name the key of another cluster.
+  owner=$(other_ca_owner "$AUTHORITY_KEY")
   [ -z "$owner" ] || fail "the CA in $AUTHORITY_PARAMETER belongs to the cluster $owner, and this command would overwrite it." \
     "Give this cluster its own security.authority_parameter, and render again."
 }

@@ -1,4 +1,5 @@
 # Stands in for ca-parameter.sh, for a cluster without a CA in Parameter Store.
+require_ca() { :; }
 check_ca_exists() { :; }
 plan_ca() { :; }
 create_ca() { :; }
