@@ -195,8 +195,10 @@ extension ClusterScriptTests {
       \(Self.snapshots)
       back_up 2026-12-21T03:00
       before=$(instances; volumes)
-      aws kms schedule-key-deletion --key-id "$(aws kms list-aliases --output text \\
-        --query "Aliases[?AliasName=='alias/kafka-shop'].[TargetKeyId]")" > /dev/null
+      key=$(aws kms list-aliases --output text --query "Aliases[?AliasName=='alias/kafka-shop'].[TargetKeyId]")
+      aws kms disable-key --key-id $key
+      for command in 'replace 1' 'restore 2026-12-21'; do failed cluster $command --dry-run | grep -o disabled; done
+      aws kms schedule-key-deletion --key-id $key > /dev/null
       failed cluster restore 2026-12-21 --dry-run | grep -o 'If the key no longer exists' || true
       aws ssm delete-parameter --name /kafka-cloud-init/shop
       failed cluster replace 1 | grep -o 'does not exist' || true
@@ -207,7 +209,7 @@ extension ClusterScriptTests {
       "launch-template",
       "security: {}"
     )
-    #expect(outcome.output == "If the key no longer exists\ndoes not exist\nhas been deleted\n")
+    #expect(outcome.output == "disabled\ndisabled\nIf the key no longer exists\ndoes not exist\nhas been deleted\n")
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
 }

@@ -34,6 +34,7 @@ require_ca() {
   local key
   key=$(current_ca_key) || exit
   [ "$key" ] || fail "the certificate authority $AUTHORITY_PARAMETER does not exist, so a new instance could not start. Run $self authority."
+  check_key_enabled "$key"
 }
 
 check_ca_exists() {
@@ -73,7 +74,9 @@ plan_ca_creation() {
   if [ -z "$key" ]; then
     plan_action create "$AUTHORITY_PARAMETER" \
       "Create the certificate authority (CA) in the parameter $AUTHORITY_PARAMETER, encrypted with the KMS key $AUTHORITY_KEY."
-  elif ! is_planned delete "$AUTHORITY_PARAMETER" && is_key_deleted "$key"; then
+  elif is_planned delete "$AUTHORITY_PARAMETER"; then
+    return
+  elif is_key_deleted "$key"; then
     load_snapshots
     [ -z "$INSTANCES$DATA_VOLUMES$RESTORE_VOLUMES$SNAPSHOTS" ] ||
       fail "the KMS key $key is scheduled for deletion, and the nodes need it to read $AUTHORITY_PARAMETER. Run:" \
@@ -81,6 +84,8 @@ plan_ca_creation() {
         $'\n'"If the key no longer exists, delete that parameter, and run $self authority."
     # This happens if a failed first launch has rolled back.
     plan_action delete "$AUTHORITY_PARAMETER" "Delete the CA in $AUTHORITY_PARAMETER, whose KMS key $key is deleted, and create a new CA."
+  else
+    check_key_enabled "$key"
   fi
 }
 
@@ -98,9 +103,12 @@ create_ca() {
   fi
   text=$(read_first_ca) || exit
   if [ -z "$text" ]; then text=$(generate_ca) || exit; fi
-  while key=$(intended_ca_key) || exit; [ -z "$key" ]; do
+  key=$(intended_ca_key) || exit
+  if [ -z "$key" ]; then log "Waiting for the stack or module to create the KMS key $AUTHORITY_KEY"; fi
+  while [ -z "$key" ]; do
     sleep 5
     kill -0 $$ 2> /dev/null || exit
+    key=$(intended_ca_key) || exit
   done
   log "Creating the certificate authority $AUTHORITY_PARAMETER"
   echo "$text" | aws ssm put-parameter --key-id "$key" --name "$AUTHORITY_PARAMETER" --type SecureString --tier Intelligent-Tiering \
@@ -213,9 +221,16 @@ enable_retained_key() {
   done
 }
 
-# Whether the KMS key is deleted or pending deletion. Any other error counts as "not deleted", so the CA is kept.
-is_key_deleted() {
-  grep -qE 'PendingDeletion|NotFound' <<< "$(AWS_MAX_ATTEMPTS=1 aws kms describe-key --key-id "$1" --query KeyMetadata.KeyState 2>&1)"
+# has_key_state KEY PATTERN: whether the KMS key's state, or the error, matches. The operator may be unable to describe a usable key.
+has_key_state() { grep -qE "$2" <<< "$(AWS_MAX_ATTEMPTS=1 aws kms describe-key --key-id "$1" --query KeyMetadata.KeyState 2>&1)"; }
+
+is_key_deleted() { has_key_state "$1" 'PendingDeletion|NotFound'; }
+
+# Decrypt fails in these states (KMS developer guide, "Key states of AWS KMS keys").
+check_key_enabled() {
+  ! has_key_state "$1" '^(Disabled|PendingDeletion)$|NotFoundException' ||
+    fail "the KMS key $1 is disabled or deleted, so a new instance could not read $AUTHORITY_PARAMETER." \
+      "Cancel any deletion, then run: aws kms enable-key --region $REGION --key-id $1"
 }
 
 # Plans to delete the CA, and its KMS key if that was created for this cluster. Sets `ca_key` to that key.
