@@ -86,7 +86,7 @@ import Testing
       plan_ca_creation >&2
       review_plan >&2
       create_ca >&2
-      ensure_ca_key >&2
+      create_ca >&2
       """
     )
     #expect(outcome.output == "CA\n")

@@ -158,7 +158,7 @@ extension ClusterChange {
     let replicas = "set_replicas \(declared):\(cluster.replicationFactor)"
     let sharesCA = cluster.security?.parameter != nil
     let node = Array(brokers.prefix(1))
-    return (sharesCA ? [Step(.check, "check_ca_parameter"), Step(.deployed, "ensure_ca_key")] : []) + addingVoters + [
+    return (sharesCA ? [Step(.check, "check_ca_parameter")] : []) + addingVoters + [
       // With the new replicas in sync, clients do not notice the restart of the first broker.
       Step(.deployed, replicas),
       // Until its restart, the first node created topics with its old replication factor.

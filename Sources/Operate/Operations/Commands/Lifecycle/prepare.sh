@@ -13,6 +13,7 @@ run_prepare() {
   make_prerequisites
   make_volumes
   make_backup
+  create_ca
   ensure_ca_key
   if [ "$held" ]; then create_held_volumes; fi
   load_resources

@@ -139,7 +139,6 @@ plan_ca_key() {
 
 ensure_ca_key() {
   local key current text
-  create_ca
   key=$(intended_ca_key)
   current=$(current_ca_key)
   if [ "$key" = alias/aws/ssm ] || [ "$current" = "$key" ]; then return; fi
