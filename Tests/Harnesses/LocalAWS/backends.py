@@ -11,6 +11,7 @@ from typing import Any
 from moto.core.base_backend import BackendDict
 from moto.core.model_instances import reset_model_data
 from moto.core.responses import BaseResponse
+from moto.s3.models import s3_backends
 from moto.ssm.models import ParameterDict
 
 # What pickle cannot write, and never changes: anonymous functions and private keys.
@@ -73,3 +74,6 @@ class Backends:
         for name, regions in services():
             regions.clear()
             regions.update(backends.get(name, {}))
+        # Bucket names are global, so moto keeps their owners outside the backends.
+        s3_backends.bucket_accounts = {name: (bucket.partition, bucket.account_id)
+                                       for backend in backends.get("s3", {}).values() for name, bucket in backend.buckets.items()}
