@@ -2724,22 +2724,23 @@ latest_template() { describe_template "$CLUSTER-$1" '$Latest' "${@:2}"; }
 # Sets `template_changes` to one row for each launch template to create or update: directory, AWS CLI command and version description. The
 # description holds the JSON file's checksum and the AMI's source.
 plan_templates() {
-  local directory file source image deployed_image description expected added deployed pinned=''
+  local directory file source image row deployed_image profile groups description expected added deployed pinned=''
   template_changes=''
   for directory in $(nodes directory | uniq); do
     file=$directory/launch-template.json
     source=$(nodes image "directory=$directory" | first)
-    description=$(latest_template "$directory" '[LaunchTemplateData.ImageId, VersionDescription]')
-    read -r deployed_image description <<< "$description"
-    image=$source
+    # Read these together: EC2 is eventually consistent, so a second query may not find the launch template.
+    row=$(latest_template "$directory" '[LaunchTemplateData.ImageId, LaunchTemplateData.IamInstanceProfile.Name,
+      to_string(LaunchTemplateData.SecurityGroupIds), VersionDescription]')
+    read -r deployed_image profile groups description <<< "$row"
     # Pin the AMI, so that a replacement instance boots the same AMI as the other brokers.
     image=$(select_rows 'source image' image "source=$source" <<< "$pinned" | first)
     if [[ -z $image$new_image && $description = *" $source" ]]; then image=$deployed_image; fi
     image=${image:-$(resolve_image "$source")}
     pinned="$pinned$source $image"$'\n'
     expected="$(cksum < "$file") $source"
-    if [ "$deployed_image $description" = "$image $expected" ] && ! lacks_security_group "$directory"; then continue; fi
-    added=$(added_settings "$directory")
+    if [ "$deployed_image $description" = "$image $expected" ] && ! lacks_security_group "$groups"; then continue; fi
+    added=$(added_settings "$directory" "$profile" "$groups")
     { echo "{$added" && sed "1d; s|\"$source\"|\"$image\"|" "$file"; } > "$scratch/$directory.json"
     if [ "$deployed_image" ]; then
       deployed=$(latest_template "$directory" LaunchTemplateData --output json)
@@ -2764,22 +2765,15 @@ make_templates() {
   done <<< "$template_changes"
 }
 
-# lacks_security_group DIRECTORY: unlike a single instance, an Auto Scaling group takes its security group only from the launch template.
-lacks_security_group() {
-  local groups
-  [ "$RULES" ] && creates_pasted_group || return
-  groups=$(latest_template "$1" 'LaunchTemplateData.[to_string(SecurityGroupIds)]') || exit
-  [[ $groups != *"${security_group:-$NEW_SECURITY_GROUP}"* ]]
-}
+# lacks_security_group GROUPS: unlike a single instance, an Auto Scaling group takes its security group only from the launch template.
+lacks_security_group() { [ "$RULES" ] && creates_pasted_group && [[ $1 != *"${security_group:-$NEW_SECURITY_GROUP}"* ]]; }
 
-# added_settings DIRECTORY: prints the JSON members that launch-template.json lacks, if the launch template has
-# them. A new version must keep them, or the next instance would be unreachable.
+# added_settings DIRECTORY PROFILE GROUPS: prints the JSON members that launch-template.json lacks, if the launch template has
+# them. A new version must keep them, or the next instance would be unreachable. PROFILE is empty if there is no launch template.
 added_settings() {
-  local row profile groups
-  row=$(latest_template "$1" 'LaunchTemplateData.[IamInstanceProfile.Name, to_string(SecurityGroupIds)]') || exit
-  read -r profile groups <<< "$row"
-  if lacks_security_group "$1"; then groups="[\"${security_group:-$NEW_SECURITY_GROUP}\"]"; fi
-  if [[ -z $row && $has_session_role ]]; then profile=$SESSION_ROLE; fi
+  local profile=$2 groups=$3
+  if lacks_security_group "$groups"; then groups="[\"${security_group:-$NEW_SECURITY_GROUP}\"]"; fi
+  if [[ -z $profile && $has_session_role ]]; then profile=$SESSION_ROLE; fi
   if [ "$profile" = "kafka-$CLUSTER" ] && ! grep -q '"IamInstanceProfile"' "$1/launch-template.json"; then
     printf '\n  "IamInstanceProfile": {\n    "Name": "%s"\n  },' "$profile"
   fi
