@@ -147,6 +147,24 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
+  func `a new launch template version keeps a network interface's security groups, and a profile given by ARN`() throws
+  {
+    let outcome = try runLaunched(
+      """
+      template='--launch-template-name shop-broker-1'
+      aws ec2 create-launch-template-version $template --launch-template-data "ImageId=$IMAGE,\
+      TagSpecifications=[{ResourceType=instance,Tags=[{Key=kafka-cluster,Value=shop}]}],\
+      IamInstanceProfile={Arn=arn:aws:iam::$AWS_ACCESS_KEY_ID:instance-profile/kafka-shop},\
+      NetworkInterfaces=[{DeviceIndex=0,Groups=[$GROUP]}]" > /dev/null
+      cluster launch --no-wait > /dev/null
+      aws ec2 describe-launch-template-versions $template --versions '$Latest' --output text \
+      --query "LaunchTemplateVersions[].LaunchTemplateData.[IamInstanceProfile.Name, SecurityGroupIds == ['$GROUP']]"
+      """
+    )
+    #expect(outcome.output == "kafka-shop\tTrue\n", "\(outcome.errors)")
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
   func `roll terminates no instance while the launch template is stale`() throws {
     let outcome = try runLaunched(
       """

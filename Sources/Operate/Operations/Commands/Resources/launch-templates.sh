@@ -14,8 +14,8 @@ plan_templates() {
     file=$directory/launch-template.json
     source=$(nodes image "directory=$directory" | first)
     # Read these together: EC2 is eventually consistent, so a second query may not find the launch template.
-    row=$(latest_template "$directory" '[LaunchTemplateData.ImageId, LaunchTemplateData.IamInstanceProfile.Name,
-      to_string(LaunchTemplateData.SecurityGroupIds), VersionDescription]')
+    row=$(latest_template "$directory" '[LaunchTemplateData.ImageId, LaunchTemplateData.IamInstanceProfile | Name || Arn,
+      LaunchTemplateData.to_string(SecurityGroupIds || NetworkInterfaces[0].Groups), VersionDescription]')
     read -r deployed_image profile groups description <<< "$row"
     # Pin the AMI, so that a replacement instance boots the same AMI as the other brokers.
     image=$(select_rows 'source image' image "source=$source" <<< "$pinned" | first)
@@ -28,6 +28,7 @@ plan_templates() {
     { echo "{$added" && sed "1d; s|\"$source\"|\"$image\"|" "$file"; } > "$scratch/$directory.json"
     if [ "$deployed_image" ]; then
       deployed=$(latest_template "$directory" LaunchTemplateData --output json)
+      [ "$deployed" ] || fail "EC2 no longer lists the launch template $CLUSTER-$directory. Run this command again."
       plan_change "Add a version to the launch template $CLUSTER-$directory" "$deployed" "$(< "$scratch/$directory.json")"
       template_changes+="$directory create-launch-template-version $expected"$'\n'
     else
@@ -55,7 +56,7 @@ lacks_security_group() { [ "$RULES" ] && creates_pasted_group && [[ $1 != *"${se
 # added_settings DIRECTORY PROFILE GROUPS: prints the JSON members that launch-template.json lacks, if the launch template has
 # them. A new version must keep them, or the next instance would be unreachable. PROFILE is empty if there is no launch template.
 added_settings() {
-  local profile=$2 groups=$3
+  local profile=${2##*/} groups=$3
   if lacks_security_group "$groups"; then groups="[\"${security_group:-$NEW_SECURITY_GROUP}\"]"; fi
   if [[ -z $profile && $has_session_role ]]; then profile=$SESSION_ROLE; fi
   if [ "$profile" = "kafka-$CLUSTER" ] && ! grep -q '"IamInstanceProfile"' "$1/launch-template.json"; then
