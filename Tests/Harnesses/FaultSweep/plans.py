@@ -53,6 +53,10 @@ def of_changed(kind: str, name: str, old: Resource, new: Resource, after: Invent
     # A volume follows its broker's instance, a DNS record outlives it, and a killed command leaves its change set.
     if keys <= {"instance", "brokers", "_claim", "_change sets"} and (old.get("instance") not in after["instance"]):
         return
+    # A plan that could not read the backup policy shows its new role, but not its ID.
+    if kind == "backup policy" and keys == {"ExecutionRoleArn"}:
+        yield f"{name}|update the backup policy .* role {new['ExecutionRoleArn'].rpartition('/')[2]} "
+        return
     yield SETTINGS.get(name) or f"{name}|{new.get('name', name)}"
     if "size" in keys:
         yield f"{old['size']} → {new['size']}"
