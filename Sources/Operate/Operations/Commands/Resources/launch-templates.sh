@@ -13,7 +13,7 @@ plan_templates() {
   for directory in $(nodes directory | uniq); do
     file=$directory/launch-template.json
     source=$(nodes image "directory=$directory" | first)
-    # Read these together: EC2 is eventually consistent, so a second query may not find the launch template.
+    # Read these together: a second query may not find the launch template (EC2 developer guide, "Eventual consistency").
     row=$(latest_template "$directory" '[LaunchTemplateData.ImageId, LaunchTemplateData.IamInstanceProfile | Name || Arn,
       LaunchTemplateData.to_string(SecurityGroupIds || NetworkInterfaces[0].Groups), VersionDescription]')
     read -r deployed_image profile groups description <<< "$row"
@@ -28,7 +28,7 @@ plan_templates() {
     { echo "{$added" && sed "1d; s|\"$source\"|\"$image\"|" "$file"; } > "$scratch/$directory.json"
     if [ "$deployed_image" ]; then
       deployed=$(latest_template "$directory" LaunchTemplateData --output json)
-      [ "$deployed" ] || fail "EC2 no longer lists the launch template $CLUSTER-$directory. Run this command again."
+      [ "$deployed" ] || plan_step "Could not read the launch template $CLUSTER-$directory, so this plan does not show which settings it loses."
       plan_change "Add a version to the launch template $CLUSTER-$directory" "$deployed" "$(< "$scratch/$directory.json")"
       template_changes+="$directory create-launch-template-version $expected"$'\n'
     else
