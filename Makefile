@@ -37,6 +37,7 @@ test: ## run the linters and all tests except those in Tests/slow-suites.txt
 slow-test: test-build test-tools $(cached-runtime) ## run the tests in Tests/slow-suites.txt
 	Scripts/install-packages slow-test
 	Scripts/install-python-tools aws
+	Scripts/fetch-cp-all-in-one $(plain) || echo "Could not fetch Confluent's compose files, so their tests are skipped."
 	Scripts/run-tests --skip-build --slow
 
 test-all: test slow-test ## run both
@@ -142,11 +143,11 @@ format: ## format the Swift sources
 schema: plain ## regenerate docs/profile.schema.json
 	$(plain) schema > docs/profile.schema.json
 
-# findings.txt collects the diagnostics that the tests of four modules compare; the two skipped suites compare none, and start other
+# findings.txt collects the diagnostics that the tests of four modules compare; the skipped suites compare none, and start other
 # programs.
 goldens: test-build ## regenerate Tests/Goldens and the tables in docs/node.md and docs/profile.md
 	rm -f Tests/Goldens/findings.txt
-	RENEW_GOLDENS=1 Scripts/run-tests --skip-build --skip 'DockerComposeTests|ReleaseParserTests' \
+	RENEW_GOLDENS=1 Scripts/run-tests --skip-build --skip 'ConfluentFileTests|DockerComposeTests|ReleaseParserTests' \
 	  --filter 'GoldenTests|StepTableTests|^(Profile|Cluster|Compose|Change)Tests\.'
 
 tables: test-build kafka-runtime ## regenerate the tables of broker properties, topic settings and instance types from Kafka's jars and moto's data

@@ -1,5 +1,4 @@
 import Diagnostics
-import Catalog
 import Foundation
 import TestSupport
 import Testing
@@ -25,7 +24,7 @@ struct DockerComposeTests {
   }
 
   /// Expects docker-compose to list the same services as the files define.
-  private func expectServices(of files: [ComposedFile], sourceLocation: SourceLocation = #_sourceLocation) throws {
+  func expectServices(of files: [ComposedFile], sourceLocation: SourceLocation = #_sourceLocation) throws {
     for file in files {
       let config = try config(file, sourceLocation: sourceLocation)
       #expect(ComposedFile(config).services.sorted() == file.services.sorted(), sourceLocation: sourceLocation)
@@ -42,16 +41,6 @@ struct DockerComposeTests {
       (profile(nodes: 2, "metrics: {}"), 2),
     ]
     try expectServices(of: profiles.flatMap { text, nodes in try (0..<nodes).map { try composed(text, node: $0) } })
-  }
-
-  @Test func `docker-compose accepts the edited upstream files of every release line`() throws {
-    let files = try ReleaseLine.all.flatMap { line in
-      let release = try #require(Release.all.first { $0.version.hasPrefix("\(line.major).\(line.minor).") })
-      let profile = try #require(everyService(of: release).last)
-      return try UpstreamFile.both(of: release).map { try composed(profile, upstream: $0.text) }
-    }
-    #expect(files.count > ReleaseLine.all.count)
-    try expectServices(of: files)
   }
 
   @Test func `docker-compose accepts a file whose services were renamed`() throws {

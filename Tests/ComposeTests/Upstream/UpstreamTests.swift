@@ -25,24 +25,21 @@ import YAML
 
   // MARK: Licences
 
-  @Test func `the broker uses the community image`() throws {
-    let file = try composed(profile(nodes: 1), upstream: upstreamFile)
-    #expect(file.text("broker", "image") == "confluentinc/cp-kafka:5.3.1")
-  }
-
-  @Test func `licensed services and sample data generators are removed`() throws {
-    let file = try composed(profile(nodes: 1, everything), upstream: upstreamFile)
-    #expect(
-      file.services
-        == ["zookeeper", "broker", "schema-registry", "connect", "ksql-server", "rest-proxy", "kafka-manager"]
-    )
-  }
-
-  @Test func `variables of licensed features are removed`() throws {
-    let yaml = try composed(profile(nodes: 1, everything), upstream: upstreamFile).yaml
-    for text in ["METRIC", "INTERCEPTOR", "CLASSPATH", "CUSTOMER_ID", "enterprise", "control-center"] {
-      #expect(!yaml.replacing("KAFKA_CONFLUENT_SUPPORT_METRICS_ENABLE: 'false'", with: "").contains(text), "\(text)")
-    }
+  @Test(arguments: [("cp-enterprise-kafka", "5.3.1"), ("cp-server", "8.3.0")])
+  func `a licensed broker gets the community image, and loses its licensed settings`(image: String, release: String)
+    throws
+  {
+    let variables: [String] = [
+      "KAFKA_METRIC_REPORTERS: io.confluent.X", "CONFLUENT_METRICS_ENABLE: 'true'", "CONFLUENT_SUPPORT_CUSTOMER_ID: a",
+      "KAFKA_CONFLUENT_LICENSE_TOPIC_REPLICATION_FACTOR: 1", "KAFKA_CONFLUENT_BALANCER_TOPIC_REPLICATION_FACTOR: 1",
+      "KAFKA_CONFLUENT_TELEMETRY_EXPORTER_A_TYPE: http",
+    ]
+    let text: String = profile(nodes: 1, release: release)
+    let broker: String =
+      "{image: 'confluentinc/\(image):\(release)', environment: {\(variables.joined(separator: ", "))}}"
+    let file: ComposedFile = try composed(text, upstream: "services: {broker: \(broker)}")
+    #expect(file.text("broker", "image") == "confluentinc/cp-kafka:\(release)")
+    #expect(try file.environment("broker") == composed(text).environment("broker"))
   }
 
   @Test func `a service with a licensed image is removed, whatever its name`() throws {
@@ -133,26 +130,18 @@ import YAML
     #expect(file.node.mapping?["volumes"] == nil)
   }
 
-  @Test func `nothing in the file refers to a removed service`() throws {
-    let file = try composed(profile(nodes: 4, "services: [zookeeper, broker]"), node: 3, upstream: upstreamFile)
-    #expect(file.services == ["broker"] && file["broker", "depends_on"] == nil)
-    for service in ["zookeeper:2181,", "schema-registry", "connect:", "ksql", "rest-proxy"] {
-      #expect(!file.yaml.contains(service), "\(service)")
-    }
-  }
-
   // MARK: Images
 
   @Test func `image names that use externally defined variables are expanded`() throws {
-    let upstream = UpstreamFile(of: Version(5, 4, 11), .community).text
-    #expect(upstream.contains("${REPOSITORY}/cp-kafka:${TAG}"))
+    let upstream =
+      "services: {broker: {image: '${REPOSITORY}/cp-kafka:${TAG}'}, rest-proxy: {image: '${REPOSITORY}/cp-kafka-rest:${TAG}'}}"
     let file = try composed(profile(nodes: 1, release: "5.4.11"), upstream: upstream)
     #expect(file.text("broker", "image") == "confluentinc/cp-kafka:5.4.11")
     #expect(file.text("rest-proxy", "image") == "confluentinc/cp-kafka-rest:5.4.11")
   }
 
   @Test func `wrong image tags in some branches are corrected, but rejected for a mirror`() throws {
-    let upstream = UpstreamFile(of: Version(5, 5, 2), .community).text
+    let upstream = Self.upstream().replacing("5.3.1", with: "5.5.10")
     let profile = profile(nodes: 1, release: "5.5.2", "services: [zookeeper, broker]")
     #expect(try composed(profile, upstream: upstream).text("broker", "image") == "confluentinc/cp-kafka:5.5.2")
     try expect(
@@ -199,7 +188,9 @@ import YAML
   @Test(arguments: [(1, "1"), (3, "3")])
   func `the ksqlDB processing log is replicated like other topics`(_ nodes: Int, _ expected: String) throws {
     let name = "KSQL_KSQL_LOGGING_PROCESSING_TOPIC_REPLICATION_FACTOR"
-    let upstream = UpstreamFile(of: Version(7, 6, 12), .community).text
+    let upstream = Self.upstream(
+      services: "ksqldb-server: {image: 'confluentinc/cp-ksqldb-server:5.3.1', environment: {\(name): 1}}"
+    ).replacing("5.3.1", with: "7.6.12")
     func copies(_ environment: String = "", upstream: String?) throws -> String? {
       let text = profile(nodes: nodes, "services: {zookeeper: , broker: , ksqldb-server: {\(environment)}}")
       let warnings: Set<String> = environment.isEmpty ? [] : ["replication-factor", "single-copies"]
@@ -256,7 +247,7 @@ import YAML
   }
 
   @Test func `the version key is removed, because newer Compose releases warn about it`() throws {
-    let file = try composed(profile(nodes: 1), upstream: upstreamFile)
+    let file = try composed(profile(nodes: 1), upstream: Self.upstream(top: "version: '2'"))
     #expect(file.node.mapping?.entries.map(\.key) == ["services"])
   }
 
@@ -338,23 +329,6 @@ import YAML
     #expect(try composed(profile, upstream: upstream).text("broker", "image") == "b.example/k:1")
   }
 
-  @Test func `upstream services get the same settings as built-in ones`() throws {
-    let profile = profile(nodes: 3, everything)
-    let own = try composed(profile, node: 1)
-    let edited = try composed(profile, node: 1, upstream: upstreamFile)
-    for service in own.services {
-      for (name, value) in own.environment(service)
-      where !["CONNECT_", "ZOOKEEPER_TICK"].contains(where: name.hasPrefix) {
-        #expect(edited.environment(service)[name] == value, "\(service) \(name)")
-      }
-      #expect(edited.list(service, "ports")?.prefix(2) == own.list(service, "ports")?.prefix(2), "\(service)")
-      #expect(edited.list(service, "volumes") == own.list(service, "volumes"), "\(service)")
-    }
-    #expect(edited.environment("broker")["KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS"] == nil)
-    #expect(edited.environment("schema-registry")["SCHEMA_REGISTRY_KAFKASTORE_CONNECTION_URL"] == nil)
-    #expect(edited.environment("connect")["CONNECT_ZOOKEEPER_CONNECT"] == nil)
-  }
-
   // MARK: Rejected files
 
   @Test(arguments: ["«a»: 1\n", "«-» a\n", "«text»\n", "«s»ervices: [a]\n", "«s»ervices: ~\n"])
@@ -431,13 +405,5 @@ import YAML
     let profile = Source(name: "profile.yaml", text: profile(nodes: 3))
     let diagnostics = render(profile, upstream: Source(name: "docker-compose.yml", text: text)).diagnostics
     #expect(diagnostics.all.filter { $0.location?.source.name != "profile.yaml" }.map(\.id) == [.badEnvironment])
-  }
-
-  @Test func `a truncated upstream file never causes a crash`() throws {
-    let cluster = try cluster(profile(nodes: 3, everything))
-    let bytes = Array(upstreamFile.utf8)
-    for length in stride(from: 0, to: bytes.count, by: 19) {
-      _ = edit(cluster, node: 1, upstream: Source(name: "docker-compose.yml", bytes: Array(bytes[..<length])))
-    }
   }
 }
