@@ -6,11 +6,10 @@ release: 8.3.0
 draft: true # allows any change until cluster.sh records the launch. Without cluster.sh, delete this line once the brokers run
 nodes:
   count: 3
-  host: kafka-{id}.example.internal # clients and other brokers must resolve these names
+  host: kafka-{id}.example.internal # `prod` and `kraft-prod` have the same names, so change them to run two of these in one VPC
   zones: [ap-northeast-2a, ap-northeast-2b, ap-northeast-2c]
 identity: volume # an instance attaches a free data volume in its zone, and reads its broker id from the volume's tag
-route53:
-  zone_id: Z0123456789ABCDEFGHIJ # replace with your hosted zone; each node updates its DNS record at boot
+route53: {} # each node updates its DNS record in the cluster's own private hosted zone. For an existing zone, add `zone_id`
 services: [controller, broker, schema-registry, rest-proxy, kafka-ui]
 broker:
   num.partitions: 3 # default partition count of new topics

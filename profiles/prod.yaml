@@ -12,8 +12,8 @@ services:
   broker:
   schema-registry:
   rest-proxy: {on: [2], environment: {KAFKA_REST_PRODUCER_ACKS: all}} # the default, acks=1, can lose acknowledged records
-  ksql-server: {on: [3], environment: {KSQL_KSQL_STREAMS_ACKS: all}} # without `on`, a service runs on every node
-  kafka-manager:
+  ksql-server: {on: [3], environment: {KSQL_KSQL_STREAMS_ACKS: all}} # `on` lists the nodes that run a service
+  kafka-manager: # by default, a web UI runs on one node
 broker:
   num.partitions: 3 # default partition count of new topics
   offsets.retention.minutes: 43200 # keep the offsets of an idle consumer group for 30 days

@@ -20,10 +20,14 @@ import Testing
     #expect(try scratch.read("output/orders/iam/policy.json").contains("hostedzone/ZONE\""))
   }
 
-  @Test func `an inherited zone id stays`() throws {
-    try scratch.write("extends: asg.yaml\nroute53: {}\n", to: "profiles/more.yaml")
-    #expect(try scratch.run(["render", "more"]).status == 0)
-    #expect(try scratch.read("output/asg/iam/policy.json").contains("hostedzone/Z0123456789ABCDEFGHIJ"))
+  @Test(arguments: [
+    (["asg"], "ZONE"), (["asg", "--set", "route53.zone_id=Z1"], "Z1"), (["company"], "Z2"), (["more"], "Z2"),
+  ])
+  func `the shipped asg has its own zone, unless an id is set or inherited`(arguments: [String], zone: String) throws {
+    try scratch.write("extends: asg.yaml\nroute53: {zone_id: Z2}\n", to: "profiles/company.yaml")
+    try scratch.write("extends: company.yaml\nroute53: {}\n", to: "profiles/more.yaml")
+    #expect(try scratch.run(["render"] + arguments).status == 0)
+    #expect(try scratch.read("output/asg/iam/policy.json").contains("hostedzone/\(zone)\""))
   }
 
   @Test(arguments: [

@@ -8,7 +8,7 @@ from .clusters import check_cluster, check_return, write_more
 from .machine import Failed
 from .network import REGION, SLOTS
 from .places import program, sh
-from .profile import replaced, settings
+from .profile import settings
 from .runner import Skipped, scenario
 
 
@@ -21,23 +21,15 @@ class Account:
         self.lab, self.directory, self.readme = lab, lab.profile.folder.parent, lab.profile.folder / lab.profile.name / "README.md"
         self.api = local_api.LocalAPI(self.directory / "api", REGION, lab.profile.name)
         lab.internet.aws_port = self.api.port
-        vpc = self.api.aws("ec2 describe-vpcs", "Vpcs[0].VpcId")
-        self.placeholder, self.volumes = lab.profile.nodes[0].environment.get("HOSTED_ZONE"), {}
+        self.volumes = {}
         # The machines' addresses by those of their instances, for DNS records that cluster.sh has written.
         self.addresses = {}
-        self.zone = self.placeholder and self.api.aws(
-            f"route53 create-hosted-zone --name example.internal --caller-reference asg --vpc VPCRegion={REGION},VPCId={vpc} "
-            "--hosted-zone-config PrivateZone=true", "HostedZone.Id").rpartition("/")[2]
         (self.api.lab / "no-claim").touch()
         (self.api.lab / "node").mkdir()
         (self.api.lab / "node/node.env").touch()
-        self.prepare_files()
         self.launch()
-
-    def prepare_files(self) -> None:
-        for name in ("cluster.sh", "iam/policy.json") if self.placeholder else ():
-            path = self.readme.parent / name
-            path.write_text(path.read_text().replace(self.placeholder, self.zone))
+        # cluster.sh has created the account's only zone, if the cluster needs one.
+        self.zone = self.api.aws("route53 list-hosted-zones", "HostedZones[].Id")
 
     def launch(self) -> None:
         prepare = f"{self.readme.parent}/cluster.sh prepare" if "Step 1: Prepare" in self.readme.read_text() else "true"
@@ -52,16 +44,12 @@ class Account:
         sh("bash", "-ec", f"exec < /dev/null\n{commands}", cwd=self.directory,
            env=environment | {"BASH_ENV": "", "PATH": f"{local_api.HARNESS}/nodes:{environment['PATH']}"})
 
-    def find_zone(self, name: str) -> None:
-        self.zone = self.api.aws("route53 list-hosted-zones", f"HostedZones[?Name=='{name}.'].Id")
-
     def shell(self, commands: str) -> str:
         return sh("bash", "-euo", "pipefail", "-c", commands, cwd=self.directory, env=self.api.environment).strip()
 
     def user_data(self, node, instance: str) -> bytes:
         encoded = self.api.aws(f"ec2 describe-instance-attribute --instance-id {instance} --attribute userData", "UserData.Value")
-        user_data = node.for_lab(base64.b64decode(encoded))
-        return replaced(user_data, self.placeholder.encode(), self.zone.encode()) if self.placeholder else user_data
+        return node.for_lab(base64.b64decode(encoded))
 
     def start(self, node, slot, instance=None):
         """Starts a machine as an instance, by default the group's in the node's zone. The node must then find out that it is this broker."""
@@ -131,14 +119,12 @@ class FrontPageAccount(Account):
             echo 'instance: {{image: {local_api.IMAGE}}}' >> profiles/orders.yaml
             kafka-cloud-init render orders
             BASH_ENV={local_api.HARNESS}/callers.sh {manual.block("README.md", "launch").strip()} --no-wait""")
-        self.find_zone("orders.internal")
         self.lab.profile.arguments, self.lab.profile.nodes = [self.directory / "profiles/orders.yaml"], self.lab.profile.read_nodes()
 
 
 @scenario("prod-pasted", "`prod` is prepared and pasted as its README says, and its brokers find each other by the DNS records of `prepare`", profile="prod")
 def prod_pasted(lab):
     account = Account(lab)
-    account.find_zone("example.internal")
     with account.followed():
         machines = [account.start(node, slot) for slot, node in enumerate(lab.profile.nodes)]
         private = dict(account.api.rows("ec2 describe-instances", "Reservations[].Instances[].[InstanceId, PrivateIpAddress]"))

@@ -21,15 +21,15 @@ aws() {
 
 
 class Workstation(Account):
-    def prepare_files(self) -> None:
+    def launch(self) -> None:
         self.profile = self.directory / f"profiles/{self.lab.profile.name}.yaml"
         self.profile.parent.mkdir()
         self.profile.write_text((checkout / "profiles" / self.profile.name).read_text())
-        self.slots, self.tasks, self.sizes, self.placeholder = {}, set(), {}, None
+        self.slots, self.tasks, self.sizes = {}, set(), {}
         (self.directory / "variables").touch()
-        self.edit(r"zone_id: \w+", f"zone_id: {self.zone}")
         self.edit(r"^(?:instance:\n|(?=data:))", f"instance:\n  image: {local_api.IMAGE}\n")
         self.render()
+        super().launch()
 
     def edit(self, pattern: str, text: str) -> None:
         self.profile.write_text(re.sub(pattern, text, self.profile.read_text(), count=1, flags=re.M))
