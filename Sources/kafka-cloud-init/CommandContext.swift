@@ -19,8 +19,8 @@ struct CommandContext {
   let outputPath: String
   var diagnostics: DiagnosticCollector
   private(set) var pipeline: Pipeline
-  /// The exit status, if reading the input has already failed.
-  private let failure: ExitStatus?
+  /// The exit status, if the command line is invalid or the input unreadable.
+  private var failure: ExitStatus?
 
   /// Reads the profiles and the upstream compose file that are named on the command line.
   init(_ invocation: Invocation) {
@@ -98,6 +98,9 @@ struct CommandContext {
       diagnostics.error(.unknownNode, "unknown node `\(wanted)`", at: nil, help: "valid ids: \(ids)")
     } else if nodes.count == 1 || purpose == .paste && clusters[0].nodeGroups.count == 1 {
       return nodes[0]
+    } else if purpose == .inspect {
+      diagnostics.error(.usage, "missing required option `--node`", at: nil, help: "add `--node ID`; valid ids: \(ids)")
+      failure = .usage
     } else {
       diagnostics.error(
         .whichNode,

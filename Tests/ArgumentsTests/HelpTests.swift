@@ -95,12 +95,12 @@ import Testing
   }
 
   @Test(
-    "A usage line shows the operand and the required options",
+    "A usage line shows the operand",
     arguments: zip(
       program.commands,
       [
         "Usage: kafka-cloud-init render PROFILE... [OPTION]...",
-        "Usage: kafka-cloud-init compose PROFILE --node ID [OPTION]...",
+        "Usage: kafka-cloud-init compose PROFILE [OPTION]...",
         "Usage: kafka-cloud-init catalog [OPTION]...",
         "Usage: kafka-cloud-init completion SHELL [OPTION]...",
         "Usage: kafka-cloud-init help [COMMAND] [OPTION]...",

@@ -20,8 +20,7 @@ let program = Program(
       "compose",
       operand: Operand("PROFILE", .profile, "A file, or NAME for `profiles/NAME.yaml`"),
       "Print the compose file of a node",
-      options: [.node, Choice.delivery.option, .set],
-      rules: [.required(.node)]
+      options: [.node, Choice.delivery.option, .set]
     ),
     Command("catalog", "List the releases known"),
     Command(

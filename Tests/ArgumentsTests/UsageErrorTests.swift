@@ -64,7 +64,6 @@ import Testing
       ),
       ("render dev -o a --output=b", "option `--output` was given more than once", "give it only once"),
       ("render dev -qq", "option `--quiet` was given more than once", "give it only once"),
-      ("compose dev", "missing required option `--node`", "add `--node ID`"),
       ("render dev --node 2", "option `--node` requires `--stdout`", "add `--stdout`"),
       (
         "render dev --check --stdout", "options `--stdout` and `--check` can't be used together", "remove one of them"

@@ -42,8 +42,7 @@ extension Program {
   /// The usage line of a command, or of the program.
   func usage(of command: Command?) -> String {
     guard let command else { return "\(name) COMMAND [OPTION]..." }
-    let required = command.rules.compactMap { if case .required(let option) = $0 { option.usage } else { nil } }
-    return ([name, command.name, command.operand?.usage].compactMap { $0 } + required + ["[OPTION]..."])
+    return ([name, command.name, command.operand?.usage].compactMap { $0 } + ["[OPTION]..."])
       .joined(separator: " ")
   }
 
@@ -59,7 +58,6 @@ extension Program {
     if option.isRepeatable { notes.append("repeatable") }
     for rule in command?.rules ?? [] {
       switch rule {
-      case .required(option): notes.append("required")
       case .needs(option, let other): notes.append("requires `\(other.dashed)`")
       case .excludes(option, let other), .excludes(let other, option): notes.append("conflicts with `\(other.dashed)`")
       default: break

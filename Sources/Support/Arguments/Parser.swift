@@ -164,8 +164,6 @@ private struct Parser {
   private func check(_ rule: Rule) throws(UsageError) {
     func has(_ option: Option) -> Bool { values[option.name] != nil }
     switch rule {
-    case .required(let option):
-      if !has(option) { throw error(.required(option)) }
     case .needs(let option, let other):
       if has(option) && !has(other) { throw error(.needs(option, other)) }
     case .excludes(let option, let other):

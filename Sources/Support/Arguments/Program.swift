@@ -107,8 +107,6 @@ package struct Command: Sendable, Equatable {
 
 /// A constraint between an option and another argument.
 package enum Rule: Sendable, Equatable {
-  /// The option must be given.
-  case required(Option)
   /// The first option requires the second.
   case needs(Option, Option)
   /// The two options can't be used together.

@@ -20,7 +20,6 @@ package struct UsageError: Error, Sendable, Equatable {
     case invalidDuration(String, of: String)
     /// The option was given more than once.
     case repeated(Option)
-    case required(Option)
     /// The first option was given without the second.
     case needs(Option, Option)
     /// Two conflicting options were given.
@@ -83,8 +82,6 @@ extension Program {
         ("invalid duration `\(value)` for `\(owner)`", "use a duration such as `90s`, `15m` or `1h30m`")
       case .repeated(let option):
         ("option `\(option.dashed)` was given more than once", "give it only once")
-      case .required(let option):
-        ("missing required option `\(option.dashed)`", "add `\(option.usage)`")
       case .needs(let option, let other):
         ("option `\(option.dashed)` requires `\(other.dashed)`", "add `\(other.usage)`")
       case .excludes(let option, let other):

@@ -8,7 +8,6 @@ enum ComposeCommand {
     operand: .profile,
     "Print the compose file of a node",
     options: [.node, .output, .upstream, .set],
-    rules: [.required(.node)],
     examples: [Example("compose prod --node 2", "Print the compose file of broker 2")]
   )
 

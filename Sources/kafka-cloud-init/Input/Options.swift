@@ -33,7 +33,7 @@ extension Option {
 
   static let manualPage = Option("manual-page", "Print the manual page", isHidden: true)
 
-  static let node = Option("node", value: Value("ID", .node), "Broker id of the node to print")
+  static let node = Option("node", value: Value("ID", .node), "Broker id of the node to print, if there are several")
 
   static let output = Option(
     "output",

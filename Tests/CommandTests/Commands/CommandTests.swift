@@ -235,7 +235,7 @@ import Testing
     ([], "no command given"), (["rendr"], "unknown command `rendr`"), (["render"], "missing argument PROFILE"),
     (["plan", "dev", "prod"], "unexpected argument `prod`"),
     (["render", "dev", "--nod", "1"], "unknown option `--nod`"),
-    (["compose", "dev"], "missing required option `--node`"),
+    (["compose", "kraft-prod"], "missing required option `--node`"),
     (["render", "dev", "--node", "1"], "option `--node` requires `--stdout`"),
     (["render", "dev", "--stdout", "--check"], "options `--stdout` and `--check` can't be used together"),
     (["render", "dev", "--output", ""], "option `--output` requires a value"),

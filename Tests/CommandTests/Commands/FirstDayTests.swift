@@ -137,4 +137,9 @@ import Testing
     let lines = section.split(separator: "\n")
     #expect(lines[1].contains("/user-data.") && lines.count { $0.hasPrefix("    ") } <= 10 && !section.contains("()"))
   }
+
+  @Test func `compose needs no node for one broker`() throws {
+    let outcome: Outcome = try Scratch().run(["compose", "dev"])
+    #expect(outcome.status == 0 && outcome.output.contains("KAFKA_BROKER_ID: 1"))
+  }
 }
