@@ -38,6 +38,8 @@ package struct NewProfile: Sendable {
   package var hostedZone: String?
   /// Whether to write the cheapest cluster that works: a small instance, small volumes, only Kafka, and no backups.
   package var isForDevelopment = false
+  /// The services that run although the profile doesn't list them, for a comment.
+  package var defaultServices: [String] = []
 
   package init(cluster: String, clusterID: String, release: String, brokers: Int, host: String) {
     self.cluster = cluster
@@ -54,7 +56,7 @@ package struct NewProfile: Sendable {
       guard let value = part.value else { continue }
       if let comment = part.comment { bytes += "# \(comment)\n".utf8 }
       YAMLNode(.mapping(Mapping([.init(key: part.key, value: value)]))).appendYAML(to: &bytes)
-      if part.key == "broker" { bytes += retentionExample.utf8 }
+      if part.key == "broker" { bytes += (retentionExample + commentOnServices).utf8 }
     }
     return bytes + (isForDevelopment ? Self.topicsOfDevelopment : Self.topicsOfProduction).utf8
       + Self.topicsExample.utf8
@@ -69,6 +71,15 @@ package struct NewProfile: Sendable {
       # \(forgetsHours ? "log.retention.ms: 604800000" : "log.retention.hours: 168")
 
     """
+  }
+
+  private var commentOnServices: String {
+    if defaultServices.isEmpty { return "" }
+    return """
+      # By default, the cluster runs \(formattedList(defaultServices)).
+      # To run fewer, list those that should stay under `services`; see docs/services.md.
+
+      """
   }
 
   /// Whether the release can forget a time that is not in milliseconds.

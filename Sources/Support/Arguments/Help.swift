@@ -111,15 +111,3 @@ private func section(_ title: String, _ rows: [(label: String, text: String)]) -
   }
   return "\(title):\n" + lines.joined(separator: "\n")
 }
-
-private func wrapped(_ text: String, width: Int, indentation: Int = 0) -> String {
-  var lines: [String] = []
-  for word in text.bytewise.replacing("\n", with: " ").bytewise.split(separator: " ") {
-    if let last = lines.last, last.count + 1 + word.count <= width {
-      lines[lines.count - 1] += " " + word
-    } else {
-      lines.append(String(word))
-    }
-  }
-  return lines.joined(separator: "\n" + String(repeating: " ", count: indentation))
-}

@@ -142,6 +142,8 @@ package struct Option: Sendable, Equatable {
   package let isRepeatable: Bool
   /// Whether the option is omitted from help, completion and the manual page.
   package let isHidden: Bool
+  /// Names that users may guess; they are rejected with a pointer to this option.
+  let synonyms: [String]
 
   package init(
     _ name: String,
@@ -149,7 +151,8 @@ package struct Option: Sendable, Equatable {
     value: Value? = nil,
     _ summary: String,
     isRepeatable: Bool = false,
-    isHidden: Bool = false
+    isHidden: Bool = false,
+    synonyms: [String] = []
   ) {
     self.name = name
     self.short = short
@@ -157,6 +160,7 @@ package struct Option: Sendable, Equatable {
     self.summary = summary
     self.isRepeatable = isRepeatable
     self.isHidden = isHidden
+    self.synonyms = synonyms
   }
 
   /// The long form with its dashes.

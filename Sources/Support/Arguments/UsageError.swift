@@ -58,11 +58,7 @@ extension Program {
       case .unknownOption(let option, let argument):
         (
           "unknown option `\(option)`" + (option == argument ? "" : " in `\(argument)`"),
-          suggestion(
-            for: String(Substring(argument.utf8.drop { $0 == UInt8(ascii: "-") })),
-            among: options(of: error.command).filter { !$0.isHidden }.map(\.name),
-            prefix: "--"
-          )
+          suggestion(forOption: argument, of: error.command)
         )
       case .missingValue(let option):
         (
@@ -92,6 +88,13 @@ extension Program {
         ("unexpected argument `\(word)`", nil)
       }
     return Diagnostic(.error, .usage, message, at: nil, help: help ?? manual)
+  }
+
+  private func suggestion(forOption argument: String, of command: Command?) -> String? {
+    let word: String = String(Substring(argument.utf8.drop { $0 == UInt8(ascii: "-") }))
+    let visible: [Option] = options(of: command).filter { !$0.isHidden }
+    if let meant = visible.first(where: { $0.synonyms.contains(word) }) { return "did you mean `\(meant.dashed)`?" }
+    return suggestion(for: word, among: visible.map(\.name), prefix: "--")
   }
 
   /// Suggests the closest name, or the only name that starts with `word`.

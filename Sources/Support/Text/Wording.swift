@@ -18,3 +18,16 @@ package func formattedList(_ words: [String], _ conjunction: String = "and") -> 
   // types at run time.
   return "\(Array(words.dropLast()).joined(separator: ", ")) \(conjunction) \(last)"
 }
+
+/// Breaks text between words, and indents each line after the first.
+package func wrapped(_ text: String, width: Int, indentation: Int = 0) -> String {
+  var lines: [String] = []
+  for word in text.bytewise.replacing("\n", with: " ").bytewise.split(separator: " ") {
+    if let last = lines.last, last.count + 1 + word.count <= width {
+      lines[lines.count - 1] += " " + word
+    } else {
+      lines.append(String(word))
+    }
+  }
+  return lines.joined(separator: "\n" + String(repeating: " ", count: indentation))
+}

@@ -48,7 +48,11 @@ extension Option {
     value: Value("ADDRESS"),
     "Email address to notify when a broker is down or a disk fills up"
   )
-  static let secure = Option("secure", "Secure the cluster with TLS, passwords and ACLs")
+  static let secure = Option(
+    "secure",
+    "Secure the cluster with TLS, passwords and ACLs",
+    synonyms: ["tls", "ssl", "sasl", "auth", "security"]
+  )
   static let users = Option(
     "users",
     value: Value("NAMES"),

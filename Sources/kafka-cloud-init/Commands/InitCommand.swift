@@ -5,6 +5,7 @@ import Diagnostics
 import Cluster
 import Profile
 import Rendering
+import Services
 import Text
 import YAML
 
@@ -95,6 +96,7 @@ enum InitCommand {
     if questions.isUnanswered { return .failure(.unanswered) }
     guard var profile = answered else { return .failure(.invalidOptions(questions.diagnostics)) }
     profile.userDataForm = form(of: profile)
+    if !profile.isForDevelopment { profile.defaultServices = services(of: profile) }
     return .success((profile, destination))
   }
 
@@ -185,7 +187,15 @@ enum InitCommand {
 
   private static func rendering(of profile: NewProfile) -> Rendering? {
     var ignored = DiagnosticCollector()
-    let pipeline = Pipeline(profiles: [Pipeline.Document(Source(name: "", bytes: profile.yamlBytes))])
-    return pipeline.renderings(by: Version.number, into: &ignored)?.first
+    return pipeline(of: profile).renderings(by: Version.number, into: &ignored)?.first
+  }
+
+  private static func services(of profile: NewProfile) -> [String] {
+    var ignored: DiagnosticCollector = DiagnosticCollector()
+    return pipeline(of: profile).clusters(into: &ignored).flatMap(\.services).map(\.facts.service.name)
+  }
+
+  private static func pipeline(of profile: NewProfile) -> Pipeline {
+    Pipeline(profiles: [Pipeline.Document(Source(name: "", bytes: profile.yamlBytes))])
   }
 }

@@ -124,8 +124,8 @@ struct InitQuestions {
     grouped.isForOneGroup = true
     grouped.delivery = [.launchTemplate]
     guard Self.errors(in: grouped).isEmpty else { return profile }
-    writeErrors(
-      "The brokers get one Auto Scaling group. For a CloudFormation stack instead, pass `--delivery cloudformation`.\n"
+    Self.show(
+      "The brokers get one Auto Scaling group. For a CloudFormation stack instead, pass `--delivery cloudformation`."
     )
     return grouped
   }
@@ -217,8 +217,9 @@ struct InitQuestions {
         "3"
       )
       if number(in: text) == 2, !isWarned {
-        writeErrors(
-          "  two brokers are no safer than one, because the only controller runs on the first broker. Enter 2 again to confirm\n"
+        Self.show(
+          "two brokers are no safer than one, because the only controller runs on the first broker. Enter 2 again to confirm",
+          indentation: 2
         )
         isWarned = true
       } else if let number = number(in: text) {
@@ -233,6 +234,9 @@ struct InitQuestions {
   private mutating func isSecured() -> Bool {
     if invocation.has(.secure) { return true }
     while isAsking, !isComplete {
+      Self.show(
+        "Without TLS and passwords, anyone in the VPC can read and delete everything. Adding them later affects every client."
+      )
       let text = answer("Secure the cluster with TLS and passwords: yes or no", "no")
       switch text.lowercased() {
       case "yes", "y": return true
@@ -298,8 +302,16 @@ struct InitQuestions {
       tcflush(STDIN_FILENO, TCIFLUSH)
       (isAsking, isUnanswered) = (false, true)
     } else {
-      writeErrors("  \(problem)\n")
+      Self.show(problem, indentation: 2)
     }
+  }
+
+  /// The terminal itself would break a long line within a word.
+  private static func show(_ text: String, indentation: Int = 0, terminator: String = "\n") {
+    let width: Int = (terminalColumns() ?? 80) - indentation - terminator.count
+    writeErrors(
+      String(repeating: " ", count: indentation) + wrapped(text, width: width, indentation: indentation) + terminator
+    )
   }
 
   private static func words(_ text: String) -> [String] {
@@ -307,7 +319,7 @@ struct InitQuestions {
   }
 
   private mutating func answer(_ question: String, _ fallback: String) -> String {
-    writeErrors(fallback.isEmpty ? "\(question): " : "\(question) [\(fallback)]: ")
+    Self.show(fallback.isEmpty ? "\(question):" : "\(question) [\(fallback)]:", terminator: " ")
     guard let line = readLine() else {
       (isAsking, isUnanswered) = (false, true)
       writeErrors("\n")

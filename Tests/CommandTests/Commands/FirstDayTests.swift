@@ -118,6 +118,7 @@ import Testing
 
   @Test(arguments: [
     ("init shop --zones us-east-1 2>&1 | tail -n 10", "error:"), ("init shop", "--asg --zones"),
+    ("init shop --tls", "did you mean `--secure`?"),
     ("--help", "\n  ./output/orders/cluster.sh launch\n"),
     ("render prod > /dev/null; $PROGRAM render prod --set data.claim=true", "can't move into Auto Scaling groups"),
     (
@@ -141,5 +142,18 @@ import Testing
   @Test func `compose needs no node for one broker`() throws {
     let outcome: Outcome = try Scratch().run(["compose", "dev"])
     #expect(outcome.status == 0 && outcome.output.contains("KAFKA_BROKER_ID: 1"))
+  }
+
+  @Test(arguments: [("", true), ("--release 5.3.1", true), ("--secure", false), ("--dev", false)])
+  func `a new profile names REST Proxy if it runs`(options: String, runs: Bool) throws {
+    let outcome: Outcome = try Scratch().shell("$PROGRAM init shop \(options) && cat profiles/shop.yaml")
+    #expect(outcome.status == 0 && outcome.output.contains(/# By default.*rest-proxy/) == runs)
+  }
+
+  @Test func `the questions fit the terminal, and warn of an open cluster`() throws {
+    let output: String = try Scratch().shell(
+      #"printf '3\nus-east-1a\nno\n\n' | script -qec 'stty cols 50; PATH= "$PROGRAM" init shop --asg' /dev/null"#
+    ).output
+    #expect(output.contains("anyone in the VPC") && output.contains("survive a\r\nfailure"), "\(output)")
   }
 }

@@ -48,6 +48,8 @@ import Testing
           replica.selector.class: org.apache.kafka.common.replica.RackAwareReplicaSelector
           # Kafka deletes records after 7 days. To change the retention, uncomment and edit this line:
           # log.retention.hours: 168
+        # By default, the cluster runs controller, broker, schema-registry, rest-proxy and kafka-ui.
+        # To run fewer, list those that should stay under `services`; see docs/services.md.
         # The launch sets up daily snapshots of the data volumes; `plan` shows the cost.
         backup: {days: 7}
         # You paste user-data.yaml. `gzip` has more space, and leaves every file in user-data.yaml readable.
@@ -123,7 +125,7 @@ import Testing
     // Later releases default to acks=all, and a secured cluster runs neither service.
     #expect(try scratch.run(["init", "later", "--release", "7.0.0"]).status == 0)
     #expect(try scratch.run(["init", "secured", "--release", release, "--secure"]).status == 0)
-    for name in ["later", "secured"] { #expect(!(try scratch.read("profiles/\(name).yaml")).contains("services")) }
+    for name in ["later", "secured"] { #expect(!(try scratch.read("profiles/\(name).yaml")).contains("services:")) }
   }
 
   @Test(arguments: [
@@ -349,7 +351,7 @@ import Testing
     )
     #expect(outcome.status == 0, "\(outcome.output)")
     for question in [
-      "Name of the cluster [orders]: ", "  use up to 40 lowercase letters", "You can add brokers later [3]: ",
+      "Name of the cluster [orders]: ", "  use up to 40 lowercase letters", "later [3]: ",
       "  enter a number from 1 to 1000", "  two brokers are no safer than one", "Availability Zones, such as",
       "  a value is required", "add a zone letter, as in `us-east-1a`", "  enter yes or no", "  use a single address",
     ] {
