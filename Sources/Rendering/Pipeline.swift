@@ -37,6 +37,13 @@ package struct Pipeline {
     resolve(into: &diagnostics).map(\.cluster)
   }
 
+  /// The first cluster with the defaults of its output directory, which can differ from those for pasting.
+  package var clusterAsWritten: Cluster? {
+    var (writing, ignored): (Pipeline, DiagnosticCollector) = (self, DiagnosticCollector())
+    writing.purpose = .write
+    return writing.clusters(into: &ignored).first
+  }
+
   /// Renders the clusters, as version `program` of this program.
   ///
   /// Returns nil if a profile has errors, or if a cluster can't be rendered. A rejected change is an error, but its files

@@ -5,12 +5,21 @@ import Text
 
 extension DiagnosticCollector {
   /// Adds notes that the user should read before using newly rendered user-data.
-  mutating func addDeliveryNotes(for cluster: Cluster) {
-    let forms = cluster.deliveryMethods.map(\.value.rawValue).joined(separator: ", ")
-    if cluster.deliveryMethods.allSatisfy({ $0.location == nil }) {
+  ///
+  /// For printed user-data, `written` is the same cluster as `render` would write it.
+  mutating func addDeliveryNotes(for cluster: Cluster, writtenAs written: Cluster? = nil) {
+    if let written, written.deliveryLine != cluster.deliveryLine {
       note(
         .defaultDelivery,
-        "the profile of `\(cluster.name)` has no `delivery` key, so it defaults to `delivery: [\(forms)]`",
+        "this user-data differs from the files that `render` writes: the profile of `\(cluster.name)` has no `delivery` key, so "
+          + "`--stdout` defaults to \(cluster.deliveryLine), and the files to \(written.deliveryLine)",
+        at: nil,
+        help: "add one of these lines to the profile; to paste the user-data, the first"
+      )
+    } else if cluster.hasDefaultDelivery {
+      note(
+        .defaultDelivery,
+        "the profile of `\(cluster.name)` has no `delivery` key, so it defaults to \(cluster.deliveryLine)",
         at: nil,
         help: cluster.routes.includeAWSCLI
           ? "add that line to the profile to keep this output format"
@@ -28,5 +37,13 @@ extension DiagnosticCollector {
           "for a group that keeps the data, set `identity: volume` and `route53: {}` before the launch; see docs/paste.md"
       )
     }
+  }
+}
+
+extension Cluster {
+  var hasDefaultDelivery: Bool { deliveryMethods.allSatisfy { $0.location == nil } }
+
+  fileprivate var deliveryLine: String {
+    "`delivery: [\(deliveryMethods.map(\.value.rawValue).joined(separator: ", "))]`"
   }
 }

@@ -1,6 +1,7 @@
 import Bootstrap
 import Catalog
 import Cluster
+import Compose
 import Delivery
 package import Diagnostics
 import State
@@ -10,9 +11,12 @@ import Text
 extension Rendering {
   func reportBundle(into diagnostics: inout DiagnosticCollector) {
     let what = cluster.waitsForBundle ? "part of their configuration" : "the dashboard and alerts"
+    let reason: String =
+      cluster.requestedForm == .bundle
+      ? "the profile has `user_data_form: bundle`" : "the user-data is too large even as gzip"
     diagnostics.note(
       .bundleNeeded,
-      "the user-data is too large even as gzip, so the nodes download \(what) from Parameter Store. "
+      "\(reason), so the nodes download \(what) from Parameter Store. "
         + (cluster.routes.includeAWSCLI
           ? "Before they boot, upload \(NodeBundle.path) with `cluster.sh launch` or `cluster.sh upload-bundle`"
           : "Deploying the \(cluster.route == .terraform ? "module" : "stack") stores it there"),
@@ -54,8 +58,10 @@ extension Rendering {
     guard let change = formChange else { return }
     let message = "the user-data of `\(cluster.name)` changes from \(change.old) to \(change.new)"
     let actions = newlyNeedsBundle ? [uploadAdvice, roleAdvice].compactMap(\.self) : []
-    if isRunning && (newlyNeedsBundle || outgrowsText) || isWriting && !actions.isEmpty {
-      let help = ([pasteAdvice] + actions).joined(separator: "; ")
+    let affectsRunningNodes: Bool = isRunning && (newlyNeedsBundle || outgrowsText)
+    let needsAction: Bool = isWriting && !actions.isEmpty
+    if affectsRunningNodes || needsAction {
+      let help = ([pasteAdvice] + actions + [namingAdvice].compactMap(\.self)).joined(separator: "; ")
       diagnostics.warning(.formChanged, message, at: cluster.location, help: help)
     } else if isWriting {
       diagnostics.note(.formChanged, message, at: nil, help: cluster.routes.includeAWSCLI ? pasteAdvice : nil)
@@ -129,6 +135,14 @@ extension Rendering {
     let checkbox = encoding == .base64 || encoding == .gzipBase64 ? "select" : "clear"
     return "if you paste it, use \(directory)/\(nodeDirectory)/\(encoding.fileName) and \(checkbox) "
       + "\"User data has already been base64 encoded\""
+  }
+
+  /// A node needs more code to find a container that lacks its service's name.
+  private var namingAdvice: String? {
+    let services: Set<String> = Set(nodeGroups.flatMap(\.nodes).flatMap(\.servicesWithOtherNames))
+    if services.isEmpty || cluster.requestedForm == packing.form { return nil }
+    return
+      "to make the user-data smaller, set the `container_name` of \(formattedList(services.sorted().map(quoted))) to the service's name"
   }
 
   private var uploadAdvice: String? {

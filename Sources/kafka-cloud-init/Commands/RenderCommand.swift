@@ -26,7 +26,10 @@ enum RenderCommand {
       the files already in that directory, which are taken to be running: `render` keeps the defaults and resources that \
       they had, lists the action that each node needs, rejects a change that would destroy the cluster, and writes a change \
       that needs several rollouts one stage at a time. With `--stdout`, such a change only gets a warning, so add `--strict`: \
-      then any warning fails, and nothing is written or printed. `--stdout` fails if pasted nodes newly need a bundle, which it doesn't write.
+      then any warning fails, and nothing is written or printed.
+
+      `--stdout` prints only the user-data. If pasted nodes also need a bundle that the output directory lacks, the command \
+      fails: render the files first, and upload the bundle.
       """,
     options: [
       .output, .node, .stdout, .encoding, .delivery, .upstream, .set, .allowZoneChange, .check, .strict, .json,
@@ -131,16 +134,20 @@ enum RenderCommand {
     guard let (rendering, nodeGroup, _) = run.renderedNode(for: .paste),
       rendering.checkBundleForPrinting(into: &run.diagnostics)
     else { return run.finish() }
-    run.diagnostics.addDeliveryNotes(for: rendering.cluster)
+    let written: Cluster? = rendering.cluster.hasDefaultDelivery ? run.pipeline.clusterAsWritten : nil
+    run.diagnostics.addDeliveryNotes(for: rendering.cluster, writtenAs: written)
     if run.hasOutput { run.reportNewCluster(rendering) }
     rendering.cluster.reportPlaceholderEmail(into: &run.diagnostics)
     let requested: Encoding? = invocation.value(of: .encoding)
     let encoding = requested ?? nodeGroup.encoding
     let excess = "the user-data is \(nodeGroup.document.count) bytes, and EC2's limit is \(UserData.limit)"
     if requested == nil && encoding.isCompressed {
+      let form: UserDataForm = rendering.packing.form
+      let reason: String =
+        rendering.cluster.requestedForm == form ? "the profile has `user_data_form: \(form.rawValue)`" : excess
       run.diagnostics.note(
         .userDataCompressed,
-        "\(excess), so the output is gzip+base64",
+        "\(reason), so the output is gzip+base64",
         at: nil,
         help:
           "in the EC2 console, select \"User data has already been base64 encoded\". For readable output, use `--encoding plain`"

@@ -156,4 +156,23 @@ import Testing
     ).output
     #expect(output.contains("anyone in the VPC") && output.contains("survive a\r\nfailure"), "\(output)")
   }
+
+  @Test(arguments: ["gzip", "bundle"]) func `a chosen form is not blamed on the size`(form: String) throws {
+    let errors: String = try Scratch().run(["render", "kraft-dev", "--stdout", "--set", "user_data_form=\(form)"])
+      .errors
+    #expect(errors.contains("`user_data_form: \(form)`") && !errors.contains(/too large|limit/), "\(errors)")
+  }
+
+  @Test(arguments: [("", false), (", zones: [us-east-1a]", true)])
+  func `printed user-data says if it differs from the files`(zones: String, differs: Bool) throws {
+    let scratch: Scratch = try Scratch()
+    try scratch.write(
+      "cluster: shop\nrelease: 8.3.2\nnodes: {count: 1, host: k.shop.internal\(zones)}\n",
+      to: "profiles/shop.yaml"
+    )
+    let printed: Outcome = try scratch.run(["render", "shop", "--stdout", "--encoding", "plain"])
+    #expect(printed.errors.contains("differs from the files") == differs)
+    #expect(try scratch.run(["render", "shop"]).status == 0)
+    #expect(try (scratch.read("output/shop/broker-1/user-data.yaml") != printed.output) == differs)
+  }
 }

@@ -177,7 +177,7 @@ import Testing
     #expect(profile.contains("\nbackup: {days: 7}\n"))
     let rendered = try scratch.run(["render", "orders"])
     // The boot steps of a secured cluster need a bundle.
-    let notes = rendered.errors.matches(of: /note: .*/).filter { !$0.0.contains("too large even as gzip") }
+    let notes = rendered.errors.matches(of: /note: .*/).filter { !$0.0.contains("user_data_form: bundle") }
     #expect(rendered.status == 0 && notes.isEmpty, "\(rendered.errors)")
     #expect(options == ["--secure"] || !rendered.errors.contains("note:"))
     #expect(rendered.output.contains("paste output/orders/brokers/user-data."))

@@ -69,7 +69,7 @@ import Testing
   ])
   func `a profile without delivery gets a note with its output format`(arguments: [String], format: String?) throws {
     let errors = try scratch.run(["render"] + arguments).errors
-    #expect(errors.firstMatch(of: /so it defaults to `delivery: \[(.*)\]`/).map { String($0.1) } == format)
+    #expect(errors.firstMatch(of: /defaults to `delivery: \[(.*?)\]`/).map { String($0.1) } == format)
   }
 
   @Test(arguments: [

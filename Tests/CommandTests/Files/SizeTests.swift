@@ -39,6 +39,14 @@ import Testing
     #expect(try scratch.run(["plan", "./large.yaml"]).output.contains(" of 16384 bytes with gzip (required); "))
   }
 
+  @Test func `a cluster that outgrows its form is told to name its containers`() throws {
+    let scratch: Scratch = try scratch(adding: 3_000, compressible: false)
+    try scratch.write("services: {broker: {image: 'confluentinc/cp-kafka:5.3.1'}, web: {image: 'a/b:1'}}", to: "c.yaml")
+    #expect(try scratch.run(["render", "prod"]).status == 0)
+    let errors: String = try scratch.run(["check", "./large.yaml", "--upstream", "c.yaml"]).errors
+    #expect(errors.contains("`container_name` of `web`"), "\(errors)")
+  }
+
   @Test(arguments: [("plain", true), ("base64", true), ("gzip", false), ("gzip+base64", false)])
   func `--stdout keeps the encoding and warns above the EC2 limit`(encoding: String, isWarned: Bool) throws {
     let scratch = try scratch(adding: 20_000, compressible: true)
