@@ -48,7 +48,7 @@ struct TemplateFile {
     guard userData.packing.uses(.zopfli) else { return false }
     // With zlib, EC2 would reject this node's user-data.
     let nodeNeedsZopfli = userData.nodeGroups.contains { $0.userData.gzip != nil && $0.userData.compressor == .zopfli }
-    if nodeNeedsZopfli || Compressor.zopfliMaySave(template.excessIfSplit) { return true }
+    if nodeNeedsZopfli || userData.packing.triesZopfli(forExcess: template.excessIfSplit) { return true }
     return (1...maxSavingOfZopfli).contains(template.denseBytes.count - limit)
   }
 }

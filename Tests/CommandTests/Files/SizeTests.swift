@@ -89,4 +89,15 @@ import Testing
     #expect(try scratch.run(["render", "dev", "./large.yaml"]).status == 1)
     #expect(try scratch.tree("output") == before)
   }
+
+  /// zlib leaves this hexadecimal text more than 5% over the limit.
+  @Test func `user-data is not rejected if zopfli makes it fit`() throws {
+    let outcome: Outcome = try Scratch().shell(
+      #"""
+      text=$(for n in $(seq 336); do echo $n | sha256sum; done | tr -dc 0-9a-f)
+      "$PROGRAM" check asg --set "cloud_config.write_files=[{path: /etc/x, content: x$text}]"
+      """#
+    )
+    #expect(outcome.status == 0, "\(outcome.errors.prefix(500))")
+  }
 }

@@ -11,11 +11,6 @@ package enum Compressor: Sendable {
   /// Zopfli in less than half of that time, and about 10 bytes larger.
   case quickZopfli
 
-  /// Whether zopfli has a chance with user-data that zlib leaves this many bytes over EC2's limit.
-  ///
-  /// The bound is 5% of that limit.
-  package static func zopfliMaySave(_ excess: Int) -> Bool { (1...820).contains(excess) }
-
   /// Compresses bytes.
   ///
   /// The header has no file name or timestamp, so the same input always gives the same output.

@@ -67,6 +67,14 @@ package struct Packing: Sendable {
 
   package func uses(_ saving: Saving) -> Bool { savings.contains(saving) }
 
+  /// Whether to try zopfli on user-data that zlib leaves this many bytes over EC2's limit.
+  ///
+  /// The bound is 5% of that limit. Zopfli saves 7% of hexadecimal text, so it is 20% where the alternative is an error.
+  package func triesZopfli(forExcess excess: Int) -> Bool {
+    let isLastResort: Bool = bundle == Self.smallestBundle.bundle
+    return uses(.zopfli) && (1...(isLastResort ? 3_277 : 820)).contains(excess)
+  }
+
   /// The packing for a CloudFormation template that has space for this user-data only as gzip.
   package var asGzip: Packing {
     if form != .text { return self }

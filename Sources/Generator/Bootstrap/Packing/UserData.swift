@@ -16,7 +16,7 @@ package struct UserData: Sendable {
   /// Encodes and writes a node's user-data, which may still be too large for EC2.
   package init(of node: NodeDescription, code: CodeLayout, packedAs packing: Packing) {
     let withZlib = UserData(of: node, code: code, packedAs: packing, compressor: .zlib)
-    if packing.uses(.zopfli) && Compressor.zopfliMaySave(withZlib.excess) {
+    if packing.triesZopfli(forExcess: withZlib.excess) {
       // The last few bytes are worth the time only once the header has been given up.
       let compressor: Compressor = packing.uses(.shortHeader) ? .zopfli : .quickZopfli
       self = UserData(of: node, code: code, packedAs: packing, compressor: compressor)
