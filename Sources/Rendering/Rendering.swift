@@ -29,7 +29,7 @@ package struct Rendering: Sendable {
   let userData: PackedUserData
   let previousUserData: PreviousUserData
   /// Whether the previous render is taken to be running.
-  let isRunning: Bool
+  package let isRunning: Bool
   let carryover: Carryover
   let lineage: Lineage
   /// The version of kafka-cloud-init.

@@ -69,30 +69,44 @@ extension CommandContext {
   }
 
   /// Reports each cluster that has the id of another, among those of the command and the profiles near them.
-  mutating func checkClusterIDs(of clusters: [Cluster]) {
-    for cluster in clusters {
+  mutating func checkClusterIDs(of renderings: [Rendering]) {
+    for rendering in renderings {
+      let cluster: Cluster = rendering.cluster
       guard let id = cluster.explicitClusterID else { continue }
       // With `--set cluster=NAME`, the profile's file describes another cluster.
       let own = invocation.has(.set) ? [] : profilePaths.map(canonicalPath)
-      let known = clusters + profiles(containing: id.value, except: own).map(\.cluster)
+      let known = renderings.map(\.cluster) + profiles(containing: id.value, except: own).map(\.cluster)
       guard let other = known.first(where: { $0.name != cluster.name && $0.explicitClusterID?.value == id.value })
       else { continue }
-      // A launched cluster can't change its id.
-      let areLaunched = [cluster, other].allSatisfy {
-        kind(at: "\(directory(of: $0))/\(ClusterScript.launchLogPath)") != nil
-      }
+      let file: String = other.location?.source.name ?? "its profile"
+      let (severity, help): (Diagnostic.Severity, String) =
+        switch owner(ofIDOf: rendering, sharedWith: other) {
+        case .both: (.note, "keep it, and run `cluster.sh launch` for both, so that each has its own policy")
+        case .thisCluster: (.note, "keep it here, and delete `cluster_id` from \(file), unless that cluster is running")
+        case .unknown: (.warning, "delete `cluster_id` from the copy, unless that cluster is running")
+        }
       diagnostics.append(
         Diagnostic(
-          areLaunched ? .note : .warning,
+          severity,
           .sharedClusterID,
-          "clusters `\(cluster.name)` and `\(other.name)` have the same `cluster_id`, by which a backup policy selects its volumes",
+          "clusters `\(cluster.name)` and `\(other.name)` (\(file)) have the same `cluster_id`, by which a backup policy selects its volumes",
           at: id.location,
-          help: areLaunched
-            ? "keep it, and run `cluster.sh launch` for both, so that each has its own policy"
-            : "delete `cluster_id` from the copy, unless that cluster is running"
+          help: help
         )
       )
     }
+  }
+
+  /// Which of two clusters must keep their id, because a launched cluster can't change it.
+  private enum IDOwner { case both, thisCluster, unknown }
+
+  private func owner(ofIDOf rendering: Rendering, sharedWith other: Cluster) -> IDOwner {
+    func has(_ path: String, _ cluster: Cluster) -> Bool { kind(at: "\(directory(of: cluster))/\(path)") != nil }
+    if has(ClusterScript.launchLogPath, rendering.cluster) {
+      return has(ClusterScript.launchLogPath, other) ? .both : .thisCluster
+    }
+    // A pasted cluster may run without a record of its launch.
+    return rendering.isRunning && !has(RenderManifest.path, other) ? .thisCluster : .unknown
   }
 
   private var profilePaths: [String] { invocation.operands.map { Input.path(of: $0, in: projectPath) } }

@@ -57,7 +57,7 @@ struct CommandContext {
     let renderings = pipeline.renderings(by: Version.number, into: &diagnostics)
     for rendering in renderings ?? [] where purpose == .write { checkOverwrites(by: rendering) }
     for rendering in renderings ?? [] { checkForOtherOutput(of: rendering) }
-    if purpose != .inspect { checkClusterIDs(of: (renderings ?? []).map(\.cluster)) }
+    if purpose != .inspect { checkClusterIDs(of: renderings ?? []) }
     return renderings
   }
 

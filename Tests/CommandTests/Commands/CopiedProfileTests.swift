@@ -66,4 +66,14 @@ import Testing
     )
     #expect(outcome.output.hasPrefix("../../output/staging: "))
   }
+
+  @Test(arguments: [false, true]) func `an archived copy is named, and fails no check of the running cluster`(
+    hasLaunchLog: Bool
+  ) throws {
+    #expect(try scratch.run(["render", "orders"]).status == 0)
+    if hasLaunchLog { try scratch.write("1 us-east-1\nup 1\n", to: "output/orders/launched-in") }
+    try scratch.write(Self.staging, to: "profiles/archive/old.yaml")
+    let outcome: Outcome = try scratch.run(["check", "orders", "--strict"])
+    #expect(outcome.status == 0 && outcome.errors.contains("from profiles/archive/old.yaml"), "\(outcome)")
+  }
 }
