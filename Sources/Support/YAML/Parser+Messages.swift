@@ -116,9 +116,14 @@ extension Parser {
   private func missingSpace(in number: Int) -> SyntaxMistake {
     let text = source.line(number) ?? ""
     let key = text.prefix(before: ":")
+    let value: Substring = text.removingPrefix("\(key):") ?? ""
+    if value.bytewise.hasPrefix("\u{A0}") {
+      return .separator(.noBreakSpace, at: place(number, key.unicodeScalars.count + 2))
+    }
+    let invisible: [Unicode.GeneralCategory] = [.spaceSeparator, .format]
     return .missingSpace(
       key: key.bytewise.replacing(" ", with: ""),
-      value: text.removingPrefix("\(key):") ?? "",
+      value: Substring(value.unicodeScalars.drop { invisible.contains($0.properties.generalCategory) }),
       at: place(number, key.unicodeScalars.count + 1)
     )
   }

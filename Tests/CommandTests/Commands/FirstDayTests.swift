@@ -119,6 +119,7 @@ import Testing
   @Test(arguments: [
     ("init shop --zones us-east-1 2>&1 | tail -n 10", "error:"), ("init shop", "--asg --zones"),
     ("init shop --tls", "did you mean `--secure`?"),
+    ("check kraft-dev --set release=4.3", "`release: 8.3.2`"), ("check kraft-dev --set release=8", "`release: 8.3.2`"),
     ("--help", "\n  ./output/orders/cluster.sh launch\n"),
     ("render prod > /dev/null; $PROGRAM render prod --set data.claim=true", "can't move into Auto Scaling groups"),
     (
@@ -174,5 +175,12 @@ import Testing
     #expect(printed.errors.contains("differs from the files") == differs)
     #expect(try scratch.run(["render", "shop"]).status == 0)
     #expect(try (scratch.read("output/shop/broker-1/user-data.yaml") != printed.output) == differs)
+  }
+
+  @Test(arguments: [("\u{A0}", "non-breaking space"), ("\u{3000}", "`cluster: shop`"), ("\u{200B}", "`cluster: shop`")])
+  func `the advice for an odd space does not repeat it`(space: String, advice: String) throws {
+    let scratch: Scratch = try Scratch()
+    try scratch.write("cluster:\(space)shop\n# A comment.\nrelease: 8.3.2\n", to: "profiles/shop.yaml")
+    #expect(try scratch.run(["check", "shop"]).errors.contains(advice))
   }
 }

@@ -16,7 +16,8 @@ extension Cluster {
       .noClusterID,
       "the cluster has no `cluster_id`, so its data volumes can't be told apart from those of another cluster with the same name",
       at: location,
-      help: "\(running)set `cluster_id` to a random id, which this command prints: `\(command)`"
+      help:
+        "\(running)set `cluster_id` to a random id, which this command prints: `\(command)`. The fixed letters give the id Kafka's UUID format"
     )
   }
 

@@ -30,10 +30,11 @@ extension Cluster {
       report("use a known patch release: \(line.versions)")
       return release
     }
+    let preferred: [Release] = [.recommended] + Release.all
     // Handle an incomplete version such as `7.9` or `7`.
-    let meant = Release.all.first { $0.version.bytewise.hasPrefix(text + ".") }
+    let meant = preferred.first { $0.version.bytewise.hasPrefix(text + ".") }
     if let meant, !text.isEmpty {
-      report("set `release: \(meant.version)`, the latest \(text) release")
+      report("set `release: \(meant.version)`, the recommended \(text) release")
       return meant
     }
     invalidKeys.insert("release")
@@ -46,7 +47,7 @@ extension Cluster {
     // Don't suggest a spelling correction for a well-formed version number.
     let isVersion = numbers.count <= 3 && !numbers.contains(nil)
     if numbers.count > 1,
-      let kafka = Release.all.first(where: { numbers.prefix(2).elementsEqual([$0.kafka.major, $0.kafka.minor]) })
+      let kafka = preferred.first(where: { numbers.prefix(2).elementsEqual([$0.kafka.major, $0.kafka.minor]) })
     {
       report(
         "the value is a Kafka version; set `release: \(kafka.version)`, the Confluent Platform release that includes it"
