@@ -65,7 +65,7 @@ import Testing
         --set:1:9: warning: this upgrades output/prod from release 7.1.0 to 7.9.8 [release-change]
           release=7.9.8
                   ^~~~~
-          help: follow the numbered steps; docs/upgrade.md explains them
+          help: follow the numbered steps; docs/upgrade.md explains them. Once one broker runs the new release, you can't downgrade
         output/prod/broker-1/docker-compose.yml:19:12: note: the previous render set the release here
               image: confluentinc/cp-kafka:7.1.0
                      ^~~~~~~~~~~~~~~~~~~~~~~~~~~
@@ -79,8 +79,8 @@ import Testing
           help: make one edit at a time. After each, run `render` and then `./output/prod/cluster.sh roll`. Steps beyond \
         release 7.9.8 can wait
         kafka-cloud-init: note: step 1 (you are here): set `release: 7.9.8` with `inter.broker.protocol.version: 3.1` \
-        under `broker`
-        kafka-cloud-init: note: step 2: remove `inter.broker.protocol.version`. After this step, you can't downgrade
+        under `broker`. Once one broker runs the new release, you can't downgrade
+        kafka-cloud-init: note: step 2: remove `inter.broker.protocol.version`
 
         """
       ),

@@ -183,4 +183,15 @@ import Testing
     try scratch.write("cluster:\(space)shop\n# A comment.\nrelease: 8.3.2\n", to: "profiles/shop.yaml")
     #expect(try scratch.run(["check", "shop"]).errors.contains(advice))
   }
+
+  @Test(arguments: ["check", "render"], [("8.4.1", true), ("8.3.2", false)])
+  func `the first step of an upgrade is final, unless it is a patch`(
+    command: String,
+    target: (release: String, isFinal: Bool)
+  ) throws {
+    let errors: String = try Scratch().shell(
+      "$PROGRAM render kraft-dev; $PROGRAM \(command) kraft-dev --set release=\(target.release)"
+    ).errors
+    #expect(errors.contains("Once one broker runs the new release") == target.isFinal)
+  }
 }

@@ -55,6 +55,13 @@ extension Release {
     return steps
   }
 
+  /// Whether a node that has run `next` may be unable to return to this release.
+  ///
+  /// `keepsProtocol` says that brokers with ZooKeeper stay on their inter-broker protocol.
+  package func isUpgradeFinal(to next: Release, keepsProtocol: Bool) -> Bool {
+    kafka < next.kafka && !(keepsProtocol && hasZooKeeperLine(of: next))
+  }
+
   /// The intermediate release required before `goal`, if any.
   ///
   /// This is the newest release whose ZooKeeper is compatible with both this release and `goal`.

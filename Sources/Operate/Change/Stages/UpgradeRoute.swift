@@ -78,6 +78,8 @@ package struct UpgradeRoute: Sendable {
     self.init(from: before, to: target, target.modes.contains(node.mode) ? node.mode : .kraft)
   }
 
+  static let noWayBack: String = "Once one broker runs the new release, you can't downgrade"
+
   static let draftAdvice: String =
     "a new cluster needs none of these steps. For a running one, keep or restore its files, delete `draft: true`, and "
 
@@ -198,15 +200,17 @@ package struct UpgradeRoute: Sendable {
     return Step(
       goal: Position(release: next.number, phase: mode == .kraft ? .kraft : .pinned),
       instruction: "set `release: \(next.version)`\(additions.isEmpty ? "" : " with \(formattedList(additions))")"
-        + removals.joined(),
+        + removals.joined()
+        + (current.isUpgradeFinal(to: next, keepsProtocol: pin != nil) ? ". \(Self.noWayBack)" : ""),
       preparations: current.notes(to: next, running: node.running)
     )
   }
 
   private func unpinningStep(on release: Release) -> Step {
-    Step(
+    let wasFinal: Bool = origin.isUpgradeFinal(to: release, keepsProtocol: true)
+    return Step(
       goal: Position(release: release.number, phase: .zooKeeper),
-      instruction: "remove `inter.broker.protocol.version`. After this step, you can't downgrade"
+      instruction: "remove `inter.broker.protocol.version`" + (wasFinal ? "" : ". After this step, you can't downgrade")
     )
   }
 
@@ -243,7 +247,7 @@ package struct UpgradeRoute: Sendable {
     Step(
       goal: Position(release: release.number, phase: .finalized),
       instruction:
-        "run the `kafka-features` command that `render` and `roll` print. After this step, you can't downgrade"
+        "run the `kafka-features` command that `render` and `roll` print, which turns on the release's features"
     )
   }
 }

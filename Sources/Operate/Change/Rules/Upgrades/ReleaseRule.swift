@@ -63,11 +63,16 @@ struct ReleaseRule: ChangeRule {
       // The user has already set the new release, and the plan has the `roll` that applies it.
       rollout.addOrderedChange(Stage.Change.upgrade.name)
       rollout.preparations += release.notes(to: target, running: change.oldNode.running)
+      let keepsProtocol: Bool =
+        change.oldNode.mode == .zookeeper
+        && (change.newNode.protocolVersion(at: target) ?? target.kafka) <= release.kafka
+      let isFinal: Bool = release.isUpgradeFinal(to: target, keepsProtocol: keepsProtocol)
       diagnostics.warning(
         .releaseChange,
         "this upgrades \(change.before.directory) from release \(release.version) to \(target.version)",
         at: change.releaseLocation,
-        help: "follow the numbered steps; docs/upgrade.md explains them",
+        help: "follow the numbered steps; docs/upgrade.md explains them"
+          + (isFinal ? ". \(UpgradeRoute.noWayBack)" : ""),
         notes: [note]
       )
     }
