@@ -127,7 +127,11 @@ struct PlanTests {
     #expect(text.contains("  7.20  3 × root volume (30 GiB, gp3)\n"))
     // A stopped instance keeps its data volume and its root volume.
     #expect(text.contains("while stopped: about 31 USD a month\n"))
-    #expect(text.contains("Amazon MSK: about 490 USD for kafka.m5.large brokers and the same storage\n"))
+    #expect(
+      text.contains(
+        "Amazon MSK: about 490 USD for kafka.m5.large brokers and the same storage, against 252 USD, both without backups\n"
+      )
+    )
     #expect(text.contains("not included: internet traffic, cross-zone traffic (see --rate)\n"))
   }
 

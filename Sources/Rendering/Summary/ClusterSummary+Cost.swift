@@ -56,10 +56,9 @@ extension ClusterSummary {
     let basis =
       rate == 0
       ? "for \(formattedList(types)) brokers and the same storage" : "at this rate, with no charge for replication"
-    if let own, managed < own {
-      return "Amazon MSK is cheaper: about \(managed) USD \(basis), against \(own) USD\(place)"
-    }
-    return "Amazon MSK: about \(managed) USD \(basis)\(place)"
+    guard let own else { return "Amazon MSK: about \(managed) USD \(basis), without backups\(place)" }
+    let verdict: String = managed < own ? "Amazon MSK is cheaper" : "Amazon MSK"
+    return "\(verdict): about \(managed) USD \(basis), against \(own) USD, both without backups\(place)"
   }
 
   /// An amount with two decimal places.

@@ -44,7 +44,8 @@ import Testing
     for row in try rows(in: "Traffic between zones") {
       let plan = try outputs("--volume-size \(row[1])", rate: row[0]).plan
       #expect(plan.contains("about \(row[2]) USD a month between zones; about \(row[3]) USD in total"))
-      #expect(plan.contains("about \(row[4]) USD at this rate") && !plan.contains("too small"))
+      #expect(plan.contains("against \(row[4]) USD"))
+      #expect(plan.contains("about \(row[5]) USD at this rate") && !plan.contains("too small"))
     }
   }
 

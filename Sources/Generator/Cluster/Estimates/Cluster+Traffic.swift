@@ -34,7 +34,7 @@ extension Cluster {
     return TrafficCost(replication: Int((once * followers).rounded()), producers: Int((once * elsewhere).rounded()))
   }
 
-  /// Compares the monthly cost of this cluster with Amazon MSK at us-east-1 prices.
+  /// Compares the monthly cost of this cluster with Amazon MSK at us-east-1 prices, both without backups.
   ///
   /// MSK charges for client traffic but not for replication. Returns nil if MSK has no comparable broker type, or if
   /// the cluster has only one broker (MSK needs at least two).
@@ -47,7 +47,7 @@ extension Cluster {
     if nodes.count < 2 || brokers.count < nodes.count { return nil }
     let clients = trafficCost(at: rate, zones: max(zoneCount, 2))
     let idle = Int(brokers.map { $0.monthly }.reduce(0, +).rounded())
-    let own = cost(at: .usEast1).total.map { $0 + trafficCost(at: rate).total }
+    let own = cost(at: .usEast1).total.map { $0 - (backupCost ?? 0) + trafficCost(at: rate).total }
     return (own, idle + clients.total - clients.replication, Set(brokers.map { $0.type }).sorted())
   }
 }
