@@ -45,11 +45,13 @@ extension String {
 
   /// The string as a Markdown code span.
   ///
-  /// The delimiter is longer than any run of backticks in the string (CommonMark 0.31, 6.1).
+  /// The delimiter is longer than any run of backticks in the string (CommonMark 0.31, 6.1). A line break becomes
+  /// the space that a span shows for it, because the next line could start a heading.
   package var markdownCode: String {
     let longest = utf8.split { $0 != UInt8(ascii: "`") }.map(\.count).max() ?? 0
     let fence = String(repeating: "`", count: longest + 1)
-    return longest == 0 ? "`\(self)`" : "\(fence) \(self) \(fence)"
+    let line: String = bytewise.replacing("\n", with: " ").bytewise.replacing("\r", with: " ")
+    return longest == 0 ? "`\(line)`" : "\(fence) \(line) \(fence)"
   }
 
   /// The string as a JSON string literal, including the quotes (RFC 8259, section 7).

@@ -416,4 +416,13 @@ import Testing
     #expect(outcome.status == 1)
     #expect(outcome.errors.hasPrefix("<standard input>:1:11: error: the file is not valid UTF-8 [yaml-encoding]\n"))
   }
+
+  @Test(arguments: ["launch-template", "terraform"]) func `an odd output path stays inside the README's code`(
+    delivery: String
+  ) throws {
+    let (scratch, path): (Scratch, String) = (try Scratch(), "a`b\n# DIRECTORY")
+    #expect(try scratch.run(["render", "asg", "--delivery", delivery, "-o", path]).status == 0)
+    let readme: String = try scratch.read("\(path)/asg/README.md")
+    #expect(readme.contains(#"`` './a`b'$'\n''# DIRECTORY/asg/cluster.sh' delete ``"#) && !readme.contains("\n# "))
+  }
 }

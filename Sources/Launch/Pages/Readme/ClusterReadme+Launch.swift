@@ -26,7 +26,7 @@ extension ClusterReadme {
       \(accountLimits(of: cluster))
 
       Run the commands on your workstation, in bash or zsh with the AWS CLI signed in as an administrator, in the directory that contains \
-      `\(steps.directory)`.
+      \(steps.directory.markdownCode).
 
       \(paragraphs([certificateAuthority(of: cluster), launchCommand(cluster)]))
 

@@ -83,10 +83,25 @@ package enum ClusterReadme {
 
   /// Replaces `./cluster.sh` and `DIRECTORY` with paths in the output directory.
   static func withPaths(_ text: String, in directory: String) -> String {
-    text.bytewise.replacing("./cluster.sh", with: "\(directory)/cluster.sh".asShellCommand).bytewise.replacing(
-      "DIRECTORY",
-      with: directory.shellQuotedIfNeeded
-    )
+    let (script, path): (String, String) = (script(in: directory), onOneLine(directory.shellQuotedIfNeeded))
+    func filled(_ text: Substring) -> String {
+      // The path itself may contain a placeholder.
+      text.bytewise.split(separator: "./cluster.sh", omittingEmptySubsequences: false).map {
+        $0.bytewise.replacing("DIRECTORY", with: path)
+      }.joined(separator: script)
+    }
+    guard directory.bytewise.contains("`") else { return filled(text[...]) }
+    // Every second part is a code span, whose delimiters must be longer than the path's backticks.
+    return text.bytewise.split(separator: "`", omittingEmptySubsequences: false).enumerated().map { index, part in
+      index.isMultiple(of: 2) ? filled(part) : filled(part).markdownCode
+    }.joined()
+  }
+
+  static func script(in directory: String) -> String { onOneLine("\(directory)/cluster.sh".asShellCommand) }
+
+  /// Escapes the line breaks of a single-quoted word for bash and zsh, because they would end a code block.
+  private static func onOneLine(_ word: String) -> String {
+    word.bytewise.replacing("\n", with: #"'$'\n''"#).bytewise.replacing("\r", with: #"'$'\r''"#)
   }
 
   /// A collapsed section; empty if it has no content.

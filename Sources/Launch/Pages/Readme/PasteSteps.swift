@@ -37,7 +37,7 @@ struct PasteSteps {
     return ([introduction] + numbered + [section]).joined(separator: "\n\n")
   }
 
-  private var script: String { "\(directory)/cluster.sh".asShellCommand }
+  private var script: String { ClusterReadme.script(in: directory) }
 
   private var introduction: String {
     let tools =
