@@ -6,7 +6,7 @@ extension Program {
     version: Version.number,
     summary: "Generate cloud-init user-data for Kafka brokers on EC2 from a short profile",
     commands: Subcommand.all.map(\.command),
-    pages: ManualPage.all.map { ($0.name, $0.title) },
+    pages: Manual.pages.map { ($0.name, $0.title) },
     options: [.color],
     exitCodes: [
       ExitCode(0, "Success"),
@@ -23,7 +23,7 @@ extension Program {
         program: "./output/orders/cluster.sh"
       ),
       Example("help tutorial", "Read a page of the manual"),
-      Example("help restore", "Find a section by words of its title"),
+      Example("help retention", "Search the manual"),
     ]
   )
 }

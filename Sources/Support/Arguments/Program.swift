@@ -60,7 +60,8 @@ package struct Program: Sendable {
       operand: Operand("TOPIC [SECTION]", topics, count: .optional, "A command or a page; if omitted, list them all"),
       "Print help for a command, or a page of the manual",
       details: """
-        SECTION is some words of a heading; without a page, all pages are searched. On a terminal, the text is wrapped, and shown \
+        SECTION is some words of a heading or of the text; without a page, all pages are searched. The best match is printed, \
+        and the others are listed. On a terminal, the text is wrapped, and shown \
         in `$PAGER` or less. Piped, it is Markdown.
         """
     )

@@ -5,8 +5,8 @@ import Text
 
 /// Prints a page or a section of the manual.
 enum HelpCommand {
-  /// These pages repeat the tasks of others, which a search prefers.
-  private static let secondaryPages: [String] = [ManualPage.byHand, .oldReleases, .tutorial].map(\.name)
+  /// A common word is in a hundred sections.
+  private static let maxOtherMatches: Int = 12
   /// Longer lines are hard to read.
   private static let maxWidth: Int = 100
 
@@ -16,36 +16,28 @@ enum HelpCommand {
     if let page, words.count == 1 { return try show(page.text, color: color) }
 
     let query = words.dropFirst(page == nil ? 0 : 1).joined(separator: " ")
-    var matches = page.map { sections(matching: query, in: [$0]) } ?? []
-    // The README of an earlier version can cite a section that has moved to another page.
-    if matches.isEmpty { matches = sections(matching: query, in: ManualPage.all) }
+    let matches: [ManualSection] = Manual.sections(matching: query, in: page)
     guard let best = matches.first else {
       report([missingTopic(query, in: page)], color: color)
       return .usage
     }
-    return try show(best.markdown, seeAlso: Array(matches.dropFirst()), color: color)
+    return try show(best.markdown + seeAlso(matches.dropFirst()), color: color)
   }
 
-  /// The best match comes first.
-  private static func sections(matching query: String, in pages: [ManualPage]) -> [ManualSection] {
-    let ranked = pages.flatMap(\.sections).compactMap { section in
-      section.distance(to: query).map {
-        (section, rank: (min($0, 1), secondaryPages.contains(section.page) ? 1 : 0, $0))
-      }
-    }
-    return ranked.sorted { $0.rank < $1.rank }.map(\.0)
+  private static func seeAlso(_ others: ArraySlice<ManualSection>) -> String {
+    if others.isEmpty { return "" }
+    let items: [String] = others.prefix(maxOtherMatches).map { "- `help \($0.page) \($0.anchor)`\n" }
+    let omitted: Int = others.count - items.count
+    return "\n## See also\n\n\(items.joined())"
+      + (omitted > 0 ? "- \(omitted) more: add a word to narrow the search\n" : "")
   }
 
-  private static func show(_ markdown: String, seeAlso others: [ManualSection] = [], color: ColorChoice)
-    throws(FileError) -> ExitStatus
-  {
+  private static func show(_ markdown: String, color: ColorChoice) throws(FileError) -> ExitStatus {
     guard let columns = terminalColumns() else {
       try printOutput(markdown)
       return .success
     }
-    let list = others.map { "- `help \($0.page) \($0.anchor)`\n" }.joined()
-    let text = others.isEmpty ? markdown : "\(markdown)\n## See also\n\n\(list)"
-    try showInPager(TerminalPage.text(of: text, width: min(columns, maxWidth), isColored: color.isOnOutput))
+    try showInPager(TerminalPage.text(of: markdown, width: min(columns, maxWidth), isColored: color.isOnOutput))
     return .success
   }
 
@@ -60,10 +52,4 @@ enum HelpCommand {
       ?? "run `kafka-cloud-init help` to list the commands and pages"
     return Diagnostic(.error, .usage, "no command, page or section matches \(quoted(query))", at: nil, help: help)
   }
-}
-
-extension ManualPage {
-  var title: String { String(text.prefix(before: "\n").removingPrefix("# ") ?? "") }
-
-  fileprivate var sections: [ManualSection] { ManualSection.all(in: text, page: name) }
 }

@@ -45,7 +45,7 @@ import Testing
     (["profile", "extending"], "Extending a profile", "profile"),
   ])
   func `words of a title select that section`(words: [String], title: String, page: String) throws {
-    let output = try Scratch().run(["help"] + words).output
+    let output = try Scratch().run(["help"] + words).output.components(separatedBy: "\n## See also")[0]
     #expect(output.hasPrefix("## \(title)\n") && !output.contains("\n## "))
     #expect(try MarkdownPage.read("docs/\(page).md").contains("\(output)\n## "))
   }
@@ -62,5 +62,26 @@ import Testing
     let output = try Scratch().run(["help"]).output
     let titles = try Self.pages.map { try MarkdownPage.read($0).dropFirst(2).prefix { $0 != "\n" } }
     #expect(titles.filter { !output.contains("  \($0)\n") } == [])
+    #expect(output.contains("[SECTION]`:\n  tutorial "))
+  }
+
+  @Test(arguments: [
+    ("retention", "Change how long records are kept"), ("backups", "Back up"), ("passwords", "Change a password"),
+    ("no volume is attached", "Volumes"), ("slow", "Kafka is slow"), ("migrate", "Migrate from ZooKeeper to KRaft"),
+    ("troublesh", "Troubleshooting"), ("old-releases security", "Security"),
+    ("monitor retention", "When a disk is full"),
+  ])
+  func `a search prints the best section`(words: String, title: String) throws {
+    #expect(try Scratch().shell("$PROGRAM help \(words)").output.prefix { $0 != "\n" }.hasSuffix("# \(title)"))
+  }
+
+  @Test(arguments: [("acl", "# Use a cluster"), ("security", "Before 7.5")])
+  func `a search prefers whole words and current releases`(word: String, unwanted: String) throws {
+    let outcome: Outcome = try Scratch().run(["help", word])
+    #expect(outcome.status == 0 && !outcome.output.contains(unwanted))
+  }
+
+  @Test func `a search names the other matches, also in a pipe`() throws {
+    #expect(try Scratch().run(["help", "delete"]).output.contains("`help recover delete-a-cluster`"))
   }
 }

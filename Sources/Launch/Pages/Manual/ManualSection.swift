@@ -5,6 +5,8 @@ package struct ManualSection {
   package let page: String
   package let title: String
   package let markdown: String
+  /// The text before the first subsection.
+  let ownText: String
 
   /// The sections of a page, starting with the whole page.
   package static func all(in markdown: String, page: String) -> [ManualSection] {
@@ -17,10 +19,12 @@ package struct ManualSection {
     }
     return headings.map { start in
       let end = headings.first { $0.line > start.line && $0.level <= start.level }?.line ?? lines.count
+      let ownEnd: Int = headings.first { $0.line > start.line }?.line ?? lines.count
       return ManualSection(
         page: page,
         title: String(start.title),
-        markdown: lines[start.line..<end].joined(separator: "\n")
+        markdown: lines[start.line..<end].joined(separator: "\n"),
+        ownText: lines[start.line..<ownEnd].joined(separator: "\n")
       )
     }
   }
@@ -31,22 +35,11 @@ package struct ManualSection {
   }
 
   /// The title as one argument.
-  package var anchor: String { Self.words(of: title).joined(separator: "-") }
+  package var anchor: String { Self.anchor(of: title) }
 
-  /// How many characters the title has beyond the words of the query; nil if it lacks one of them.
-  package func distance(to query: String) -> Int? {
-    let (wanted, own) = (Self.words(of: query), Self.words(of: title))
-    // "backup" finds "Back up".
-    let starts = own.indices.map { own[$0...].joined() }
-    guard !wanted.isEmpty, wanted.allSatisfy({ word in starts.contains { $0.bytewise.hasPrefix(word) } }) else {
-      return nil
-    }
-    return abs(starts[0].count - wanted.joined().count)
-  }
-
-  private static func words(of text: String) -> [String] {
+  static func anchor(of text: String) -> String {
     text.lowercased().bytewise.replacing("-", with: " ").bytewise.split(separator: " ").map { word in
       String(decoding: word.utf8.filter { $0.isASCIILetter || $0.isASCIIDigit }, as: UTF8.self)
-    }.filter { !$0.isEmpty }
+    }.filter { !$0.isEmpty }.joined(separator: "-")
   }
 }

@@ -1,0 +1,49 @@
+import Pages
+import Text
+
+/// The order of the manual's pages, and of the results of a search.
+enum Manual {
+  /// In the order in which a user needs them.
+  static let pages: [ManualPage] = [
+    .tutorial, .concepts, .launch, .paste, .secure, .use, .monitor, .troubleshooting, .change, .services, .cloudConfig,
+    .upgrade, .recover, .limits, .clusterSh, .byHand, .profile, .findings, .iam, .node, .testing, .oldReleases,
+  ]
+
+  /// These pages repeat the tasks of others, or mention almost every word.
+  private static let secondaryPages: [String] = [
+    ManualPage.tutorial, .byHand, .profile, .findings, .iam, .node, .testing,
+  ].map(\.name)
+
+  /// The sections that have the words, with the best first.
+  static func sections(matching words: String, in page: ManualPage?) -> [ManualSection] {
+    let matches: [ManualQuery.Match] = ranked(pages.flatMap(\.sections).compactMap(ManualQuery(words).match))
+    guard let page else { return matches.map(\.section) }
+    let own: [ManualQuery.Match] = matches.filter { $0.section.page == page.name }
+    if let best = own.first, best.place == .wholeTitle { return [best.section] }
+    // The README of an earlier version can cite a section that has moved to another page.
+    let candidates: [[ManualQuery.Match]] = [
+      own.filter { $0.place == .title }, matches.filter { $0.place == .wholeTitle }, own, matches,
+    ]
+    return (candidates.first { !$0.isEmpty } ?? []).map(\.section)
+  }
+
+  private static func ranked(_ matches: [ManualQuery.Match]) -> [ManualQuery.Match] {
+    let old: String = ManualPage.oldReleases.name
+    let counts: [String: Int] = Dictionary(matches.map { ($0.section.page, $0.count) }, uniquingKeysWith: +)
+    // Such as "ZooKeeper", which the other pages only mention in passing.
+    let isAboutOldReleases: Bool = counts[old] == counts.values.max()
+    func rank(_ match: ManualQuery.Match) -> (Int, ManualQuery.Place, Int, Int) {
+      let isInTitle: Bool = match.place <= .title
+      let isLast: Bool = match.section.page == old && !(isAboutOldReleases && isInTitle)
+      let isSecondary: Bool = secondaryPages.contains(match.section.page)
+      return (isLast ? 1 : 0, match.place, isSecondary ? 1 : 0, isInTitle ? match.section.title.count : -match.count)
+    }
+    return matches.sorted { rank($0) < rank($1) }
+  }
+}
+
+extension ManualPage {
+  var title: String { String(text.prefix(before: "\n").removingPrefix("# ") ?? "") }
+
+  var sections: [ManualSection] { ManualSection.all(in: text, page: name) }
+}
