@@ -166,7 +166,10 @@ struct Resolver {
   var hasControllers: Bool { !hasZooKeeper || migration != nil }
 
   /// Whether the brokers run in ZooKeeper mode or KRaft mode.
-  var mode: Release.Mode { hasZooKeeper && migration?.stage ?? .controllers < .kraft ? .zookeeper : .kraft }
+  var mode: Release.Mode {
+    if let stage = migration?.stage, stage >= .kraft { return .kraft }
+    return hasZooKeeper ? .zookeeper : .kraft
+  }
 
   private func metadata(on nodes: [ClusterNode]) -> MetadataQuorum {
     let id = (profile.kafkaClusterID ?? profile.clusterID)?.value ?? Cluster.id(ofName: profile.cluster.value)

@@ -32,23 +32,6 @@ struct ScriptMistake {
   /// Finds the indices of more lines by their words, regardless of the properties above, except the last.
   var search: (UserText) -> [Int] = { _ in [] }
 
-  /// Any text that leaves no quote open.
-  private static let unquoted: String = #"([^"'\]|\\.|"[^"]*"|'[^']*')*"#
-  /// The start of text that runs although it is quoted.
-  private static let quotedCode: String = #"((sh|su|runuser)( [^"']*)? -[a-z]*c|eval|<<<) *["']|\$\("#
-  /// All that precedes a word outside of a message, for commands that are unmistakable wherever they stand.
-  private static let word: String = #"(^|^\#(unquoted)[ ;&|({`/=\]|(\#(quotedCode))(.*[ ;&|({/])?)"#
-  private static let wrapper: String =
-    "if|then|else|do|while|until|!|sudo( -u [^ ]+)?|nohup|exec|env|timeout|retry|(/[a-z/]*/)?(ba)?sh"
-    + "|-[a-z-]+|[0-9]+[smh]?|[a-z_]+=[^ \"'(]*"
-  /// All that precedes a command's name, for names that are also ordinary words.
-  static let run: String =
-    #"(^|^\#(unquoted)[;&|({`]|(\#(quotedCode))(.*[;&|({])?) *((\#(wrapper)) +)*\\?(/[a-z/]*/)?"#
-  /// All that lies between a command's name and one of its arguments.
-  private static let then: String = #" ([^;&|]*[ =])?["']?"#
-  private static let end: String = #"["']?($|[ ;&|)])"#
-  /// All that follows a command's last argument.
-  private static let last: String = #"["']* *($|[;&|)]|[0-9]?>)"#
   private static let everywhere: [UserText.Kind] = [.early, .late, .data]
 
   static func all(in cluster: Cluster) -> [ScriptMistake] {
@@ -66,8 +49,8 @@ struct ScriptMistake {
       patterns: [
         "\(name)=\(value)", #"\#(name)"?(:| =) ?["']?[a-z0-9][^ "'$.(]{3,}[0-9]"#,
         "(--[a-z-]*|configure set [a-z_.]*)\(name) \(value)",
-        ": bearer \(value)", "://[^ /:$]+:[^ /@$]+@", "(docker login|sshpass)\(then)-p ?\(value)",
-        "curl\(then)(-u|--user) ?[^ :]+:\(value)",
+        ": bearer \(value)", "://[^ /:$]+:[^ /@$]+@", "(docker login|sshpass)\(toArgument)-p ?\(value)",
+        "curl\(toArgument)(-u|--user) ?[^ :]+:\(value)",
         #"echo (-n )?\#(value)[^|$]*\|.*(chpasswd|--password-stdin|passwd --stdin)"#,
       ],
       except:
@@ -80,10 +63,10 @@ struct ScriptMistake {
     let mount: String = Pattern.escaping(cluster.data.mount.value)
     func writes(_ path: String) -> [String] {
       [
-        #"(^\#(unquoted)|(\#(quotedCode)).*)> *["']?\#(path)\#(end)"#,
-        "\(word)(mkdir|touch|tee|install\(then)-d)\(then)\(path)\(end)",
-        "\(word)(cp|mv|ln|install)\(then)\(path)( +-[^;&|]*)?\(last)",
-        "\(word)(cp|mv|curl|wget|tar|unzip)\(then)(-[a-z]*([ocdpt]|c[a-z]*f)|--(output|directory|target)[a-z-]*)[ =]*[\"']?\(path)\(end)",
+        "\(redirection)\(path)\(wordEnd)",
+        "\(wordStart)(mkdir|touch|tee|install\(toArgument)-d)\(toArgument)\(path)\(wordEnd)",
+        "\(wordStart)(cp|mv|ln|install)\(toArgument)\(path)( +-[^;&|]*)?\(commandEnd)",
+        "\(wordStart)(cp|mv|curl|wget|tar|unzip)\(toArgument)(-[a-z]*([ocdpt]|c[a-z]*f)|--(output|directory|target)[a-z-]*)[ =]*[\"']?\(path)\(wordEnd)",
       ]
     }
     return [
@@ -131,8 +114,8 @@ struct ScriptMistake {
         help: "flush only your own chains or tables, or do it in `scripts`, which run before Docker starts",
         kinds: [.late, .data],
         patterns: [
-          "\(word)iptables( +(-w|--wait|[0-9]+|-t|--table|nat|filter))* +(-F|--flush)( -t nat)?\(last)",
-          "\(word)nft [\"']?flush ruleset",
+          "\(wordStart)iptables( +(-w|--wait|[0-9]+|-t|--table|nat|filter))* +(-F|--flush)( -t nat)?\(commandEnd)",
+          "\(wordStart)nft [\"']?flush ruleset",
         ]
       ),
       ScriptMistake(
@@ -148,7 +131,7 @@ struct ScriptMistake {
         help: "also admit the containers' range \(range); see docs/cloud-config.md",
         kinds: everywhere,
         patterns: [
-          "\(word)(iptables\(then)(-P|--policy) INPUT DROP|ufw (--force )?enable)", "^:INPUT DROP",
+          "\(wordStart)(iptables\(toArgument)(-P|--policy) INPUT DROP|ufw (--force )?enable)", "^:INPUT DROP",
           "hook input.*policy drop",
         ],
         unless: "\(Pattern.escaping(range))|br-[+*]|ufw default allow incoming"
@@ -200,10 +183,10 @@ struct ScriptMistake {
         help:
           "add `\(cron.package)` to `cloud_config.packages` and `systemctl enable --now \(cron.unit)` to `cloud_config.runcmd`, or use a systemd timer",
         patterns: [
-          "\(run)crontab( -u [^ ]+)?( -| [^- ][^ ]*)?\(last)",
-          "(>|\(word)(tee|cp|mv|ln|install) [^;&|]*) *[\"']?\(directories)",
+          "\(commandStart)crontab( -u [^ ]+)?( -| [^- ][^ ]*)?\(commandEnd)",
+          "(>|\(wordStart)(tee|cp|mv|ln|install) [^;&|]*) *[\"']?\(directories)",
         ],
-        unlessAnywhere: "cronie|install\(then)cron\(end)",
+        unlessAnywhere: "cronie|install\(toArgument)cron\(wordEnd)",
         search: { text in
           guard text.path.bytewise.contains("/cron"), Pattern("^" + directories).matches(text.path) else { return [] }
           return text.code.lastIndex { !$0.isEmpty }.map { [$0] } ?? []
@@ -222,20 +205,26 @@ struct ScriptMistake {
         effect: "disables a kernel module that Docker or the data volume needs",
         help: "leave that module enabled",
         kinds: everywhere,
-        patterns: [#"(^|["']|echo |\\n)(install|blacklist) +(overlay(fs)?|bridge|br_netfilter|veth|xfs)(\#(end)|\\n)"#]
+        patterns: [
+          #"(^|["']|echo |\\n)(install|blacklist) +(overlay(fs)?|bridge|br_netfilter|veth|xfs)(\#(wordEnd)|\\n)"#
+        ]
       ),
       ScriptMistake(
         id: .brokerCutOff,
         effect: "disables a systemd unit that runs the broker",
         help: "remove the command",
         kinds: everywhere,
-        patterns: ["\(word)systemctl\(then)(disable|mask)\(then)(docker|containerd|kafka-node)([.]service)?\(end)"]
+        patterns: [
+          "\(wordStart)systemctl\(toArgument)(disable|mask)\(toArgument)(docker|containerd|kafka-node)([.]service)?\(wordEnd)"
+        ]
       ),
       ScriptMistake(
         id: .scriptReboots,
         effect: "reboots or stops the instance, which cancels your remaining scripts or commands",
         help: "remove it, and prepare what needs a reboot in your own AMI (`instance.image`)",
-        patterns: ["\(run)((systemctl( +-[^ ]+)* +)?(reboot|shutdown|poweroff|halt)|init [06])($|[ ;&|)>\"'])"],
+        patterns: [
+          "\(commandStart)((systemctl( +-[^ ]+)* +)?(reboot|shutdown|poweroff|halt)|init [06])($|[ ;&|)>\"'])"
+        ],
         except: #"shutdown (-c|[=(])|reboot [=(]"#
       ),
       ScriptMistake(
@@ -244,8 +233,9 @@ struct ScriptMistake {
         help: "move it to `cloud_config.runcmd`, which runs once the broker is up, or declare topics under `topics`",
         kinds: [.early],
         patterns: [
-          "\(run)(docker exec( -[a-z]+)* broker |kafka-node (tool|verify))", "^(until|while) .*kafka-node status",
-          "\(run)(nc|kcat|kafka-[a-z.-]+)\(then)(localhost|127.0.0.1)[: ]2?9092",
+          "\(commandStart)(docker exec( -[a-z]+)* broker |kafka-node (tool|verify))",
+          "^(until|while) .*kafka-node status",
+          "\(commandStart)(nc|kcat|kafka-[a-z.-]+)\(toArgument)(localhost|127.0.0.1)[: ]2?9092",
         ],
         unless: "[^&]& *$"
       ),

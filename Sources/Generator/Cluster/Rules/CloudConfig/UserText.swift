@@ -80,7 +80,7 @@ struct UserText {
       + (commands.isEmpty ? [] : [UserText(path: "", kind: .late, lines: commands)])
     if !texts.contains(where: { $0.kind == .data }) { return texts }
     // A file runs when the command that calls it does.
-    let call = Pattern(ScriptMistake.run + "(source +|[.] +)?/")
+    let call = Pattern(ScriptMistake.commandStart + "(source +|[.] +)?/")
     for caller in texts where caller.kind != .data {
       let calls = zip(caller.lines, caller.code).flatMap { line, code in
         line.hereDocumentCommand == nil ? code.filter(call.matches) : []
