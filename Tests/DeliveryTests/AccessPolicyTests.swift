@@ -187,7 +187,7 @@ import Testing
     let readme = try scratch.read("output/shop/README.md")
     #expect(
       readme.contains(
-        "You manage the role of instance profile `mine`. It needs the permissions in [`iam/policy-broker-1.json`]"
+        "You manage the role of instance profile `mine`. The role needs the permissions in [`iam/policy-broker-1.json`]"
       )
     )
     #expect(try scratch.read("output/shop/iam/policy-broker-1.json").contains("ec2:AttachVolume"))

@@ -133,4 +133,14 @@ import Testing
       #expect(isThere, "docs/profile.md lacks \(key)")
     }
   }
+
+  @Test func `the tutorial shows the profile that its command writes`() throws {
+    func settings(_ profile: String) -> [Substring] {
+      profile.replacing(#/ *#.*|cluster_id: .*/#, with: "").split(separator: "\n")
+    }
+    let page: MarkdownPage = try MarkdownPage("docs/tutorial.md")
+    let scratch: Scratch = try Scratch()
+    #expect(try scratch.shell(page.code("init").replacing("kafka-cloud-init", with: "$PROGRAM")).status == 0)
+    #expect(try settings(scratch.read("profiles/orders.yaml")) == settings(page.code("profile")))
+  }
 }

@@ -244,8 +244,8 @@ import Testing
       """
     )
     let shown = page.blocks.filter { $0.language == "text" }.flatMap { $0.text.split(separator: "\n") }
-    let figures = page.text.matches(of: /\d+ USD a month|[\d.]+ GB a day/).map(\.0)
-    #expect(shown.count > 2 && figures.count == 2)
+    let figures = page.text.matches(of: /\d+ USD a month/).map(\.0)
+    #expect(shown.count > 2 && figures.count == 1)
     #expect((shown + figures).filter { !output.contains($0) } == [])
   }
 

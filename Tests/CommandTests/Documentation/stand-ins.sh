@@ -55,6 +55,8 @@ kafka-cloud-init() {
   [ $status = 0 ] || [ "$1 $status" = "diff 1" ] || problem "kafka-cloud-init $* exited with status $status"
 }
 
+.build/debug/kafka-cloud-init() { kafka-cloud-init "$@"; }
+
 # require_options HELP ARGUMENT...
 require_options() {
   local word

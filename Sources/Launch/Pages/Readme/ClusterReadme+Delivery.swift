@@ -15,7 +15,7 @@ extension ClusterReadme {
     case .existing(let profile):
       let links = cluster.nodeGroups.map { AccessPolicy.path(of: $0, in: cluster) }.map { "[`\($0)`](\($0))" }
       return """
-        You manage the role of instance profile \(profile.markdownCode). It needs the permissions in \(formattedList(links)), with \
+        You manage the role of instance profile \(profile.markdownCode). The role needs the permissions in \(formattedList(links)), with \
         `\(AccessPolicy.account)` replaced by your AWS account id. Without them, no node starts.
         """
     case .shared:
@@ -87,20 +87,21 @@ extension ClusterReadme {
   static func reach(of policy: OperatorPolicy, in cluster: Cluster) -> String {
     let roles: String =
       if cluster.instanceProfile != nil {
-        "**It amounts to administrator access** until you limit its statement `PassRole` to your role"
+        "**The policy amounts to administrator access** until you limit its statement `PassRole` to your role"
           + (policy.createsRoles && cluster.permissionsBoundary == nil
             ? ", and set `instance.permissions_boundary`." : ".")
       } else if cluster.permissionsBoundary != nil && policy.groupsCanUseAnyRole {
-        "Despite the permissions boundary, its holder can use **any instance profile** through Auto Scaling. CloudFormation or Terraform prevents that."
+        "Despite the permissions boundary, its holder can use **any instance profile** through Auto Scaling. CloudFormation or Terraform closes that gap."
       } else if let boundary = cluster.permissionsBoundary {
-        "Through the roles that it creates, its holder can gain all that \(boundary.markdownCode) allows. Before the launch, that policy must exist, and allow what the roles need."
+        "Through the roles that the policy can create, its holder can gain all that \(boundary.markdownCode) allows. Before the launch, the boundary must exist, and allow what the roles need."
       } else if policy.createsRoles {
-        "**It amounts to administrator access** unless you set `instance.permissions_boundary`."
+        "**The policy amounts to administrator access** unless you set `instance.permissions_boundary`."
       } else {
-        "If you add a feature that creates roles, it amounts to administrator access unless you set `instance.permissions_boundary`."
+        "If you add a feature that creates roles, the policy amounts to administrator access unless you set `instance.permissions_boundary`."
       }
     let size: String =
-      policy.fitsManagedPolicy ? "" : " It is too large for a managed policy, so add it to a role as an inline policy."
+      policy.fitsManagedPolicy
+      ? "" : " The file is too large for a managed policy, so add it to a role as an inline policy."
     let untagged: String =
       " Because an earlier version rendered this cluster, the statement `Untagged` reaches other teams' resources."
     return
@@ -126,11 +127,11 @@ extension ClusterReadme {
         ? "let another account assume the cluster's roles, so check their trust policies when an operator leaves" : nil,
     ]
     return """
-      `iam/operator.json` runs commands as root on the nodes. It is safest in an account of its own, because its holder can also:
+      `iam/operator.json` runs commands as root on the nodes. The cluster is safest in an account of its own, because the policy's holder can also:
 
       \(reach.compactMap(\.self).map { "- \($0)" }.joined(separator: "\n"))
 
-      The program's docs/iam.md lists each such action. `iam/developer.json` is for `tunnel`. It lists the region's instances and volumes, \
+      The program's docs/iam.md lists each such action. `iam/developer.json` is for `tunnel`. That policy lists the region's instances and volumes, \
       and reaches every TCP port of the nodes, including those without a login.
       """
   }

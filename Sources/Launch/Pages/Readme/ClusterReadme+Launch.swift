@@ -58,7 +58,7 @@ extension ClusterReadme {
     }
     if cluster.explicitClusterID == nil {
       limits.append(
-        "- **If somebody else runs a cluster `\(cluster.name)` in your account and region,** first change `cluster` in the profile. Otherwise the commands take it for yours."
+        "- **If somebody else runs a cluster `\(cluster.name)` in your account and region,** first change `cluster` in the profile. Otherwise the commands take the other cluster for yours."
       )
     }
     return limits.joined(separator: "\n")
@@ -78,12 +78,14 @@ extension ClusterReadme {
     return """
       \(cluster.mayLaunchInWrongVPC ? network : "")
 
+      To create the cluster, run:
+
           ./cluster.sh launch
 
-      `launch` \(effect)\(inDefaultVPC(cluster)), and waits until every broker is up, which takes about ten minutes. To \
-      follow the progress, run `./cluster.sh status` in a second terminal. If the launch fails, fix the error shown and run it again.
+      `launch` \(effect)\(inDefaultVPC(cluster)), and waits until every broker is up, which takes up to ten minutes. To \
+      follow the progress, run `./cluster.sh status` in a second terminal. If the launch fails, fix the error shown and run `launch` again.
 
-      \(cluster.security?.parameter == nil ? "" : "It also creates \(sharedCA(of: cluster))")
+      \(cluster.security?.parameter == nil ? "" : "`launch` also creates \(sharedCA(of: cluster))")
       """
   }
 }

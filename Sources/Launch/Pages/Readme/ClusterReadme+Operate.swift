@@ -16,7 +16,7 @@ extension ClusterReadme {
           + "Add `backup: {days: 7}` to the profile; see \(Procedure.backup.citation)." : nil,
       cluster.isSecured
         ? nil
-        : "**No passwords:** anyone who can reach its ports has full access. Add `security: {}` to the profile before the launch. Afterwards, see \(Procedure.securing.citation).",
+        : "**No passwords:** anyone who can reach the cluster's ports has full access. Add `security: {}` to the profile before the launch. Afterwards, see \(Procedure.securing.citation).",
     ]
     return lines.compactMap { $0.map { "- \($0)" } }.joined(separator: "\n")
   }
@@ -31,11 +31,11 @@ extension ClusterReadme {
       "| `\(page)` | \(tasks.filter { $0.helpCommand == page }.map(\.title).joined(separator: " · ")) |"
     }
     let ofScript: String = """
-      This prints each broker's state. If one is down or a disk is full, it prints the cause and what to do:
+      To see each broker's state, run `status`. If a broker is down or a disk is full, the command prints the cause and what to do:
 
           ./cluster.sh status
 
-      To change the cluster, edit the profile, and render it again. Then this updates one broker at a time. For the rest, see \(Procedure.script.citation).
+      To change the cluster, edit the profile, and render it again. Then apply the change with `roll`, which updates one broker at a time. For the other commands, see \(Procedure.script.citation).
 
           ./cluster.sh roll
       """
@@ -56,8 +56,8 @@ extension ClusterReadme {
       | --- | --- |
       \(rows.joined(separator: "\n"))
 
-      **To delete the cluster** and its launch templates, run `./cluster.sh delete`, and confirm its plan. It keeps the data volumes, unless you add `--and-data`. \
-      Snapshots are billed until you delete them, with the command that it prints.
+      **To delete the cluster** and its launch templates, run `./cluster.sh delete`, and confirm its plan. The command keeps the data volumes, unless you add `--and-data`. \
+      Snapshots are billed until you delete them, with the command that `delete` prints.
       """
   }
 }

@@ -41,7 +41,7 @@ extension ClusterReadme {
 
   private static func caStep(_ cluster: Cluster) -> String? {
     cluster.security?.parameter.map { _ in
-      "**Certificates.** Run `./cluster.sh authority` to create the certificate authority. The nodes wait for it."
+      "**Certificates.** Run `./cluster.sh authority` to create the certificate authority. The nodes wait for the CA."
     }
   }
 
@@ -108,7 +108,7 @@ extension ClusterReadme {
     return table(
       isSingle(cluster) ? "For the instance" : "For each broker's instance",
       [
-        ("Number of instances", "1"), ("Subnet", "\(subnet). It needs [outbound access](#outbound-access)"),
+        ("Number of instances", "1"), ("Subnet", "\(subnet). The subnet needs [outbound access](#outbound-access)"),
         ("Primary IP", cluster.nodes.contains { $0.address != nil } ? "as listed under Nodes" : nil),
       ]
     )

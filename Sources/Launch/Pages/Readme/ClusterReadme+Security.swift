@@ -19,7 +19,7 @@ extension ClusterReadme {
     // The CA file has four parts: the private key, the certificate, the secret for user passwords, and the ZooKeeper password.
     let ofZooKeeper = cluster.mode == .zookeeper ? "\n        echo ZOOKEEPER_PASSWORD=$(openssl rand -hex 16)" : ""
     return """
-      A certificate authority (CA) signs each node's certificates. Create it once:
+      A certificate authority (CA) signs each node's certificates. Create the CA once:
 
           { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650 \\
               -subj '/CN=\(cluster.name)' -keyout /dev/stdout -config <(printf '%s\\n' '[req]' distinguished_name=req \\
@@ -28,7 +28,7 @@ extension ClusterReadme {
           } | (umask 077; mkdir -p DIRECTORY/\(secrets); echo '*' > DIRECTORY/\(secrets)/.gitignore; cat > DIRECTORY/\(secrets)/authority.pem)
 
       Every instance needs this file as `\(file)`, readable only by root. Put it in the AMI, or copy it after the launch; \
-      the node waits for it.
+      the node waits for the file.
 
 
       """
@@ -39,7 +39,7 @@ extension ClusterReadme {
     let key = cluster.caKeyAlias == nil ? "" : ", encrypted with a dedicated KMS key"
     return """
       the certificate authority (CA) that signs all nodes' certificates, in the Systems Manager parameter \
-      `\(cluster.security?.parameter ?? "")`\(key). Anyone who can read that parameter can impersonate any user or node. That includes the \
+      `\(cluster.security?.parameter ?? "")`\(key). Anyone who can read that parameter can impersonate any user or node. Its readers are the \
       nodes, and every principal in your account that has both `ssm:GetParameter*` and `kms:Decrypt`.
       """
   }

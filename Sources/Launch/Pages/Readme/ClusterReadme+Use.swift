@@ -32,13 +32,13 @@ extension ClusterReadme {
     let test: String =
       cluster.route == .console
       ? firstRecord(cluster)
-      : "This writes a test record, reads it back, and prints example client code.\(isOpen ? "" : " \(settings(for: cluster))")\n\n    ./cluster.sh connect"
+      : "To test the cluster, run `connect`. The command writes a record, reads it back, and prints example client code.\(isOpen ? "" : " \(settings(for: cluster))")\n\n    ./cluster.sh connect"
     return """
       \(test)
 
       \(servers)
 
-      \(cluster.schemaRegistryURLs.map { "Their `schema.registry.url` lists every Schema Registry:\n\n    \($0)" } ?? "")
+      \(cluster.schemaRegistryURLs.map { "An application's `schema.registry.url` lists every Schema Registry:\n\n    \($0)" } ?? "")
 
       \(creation) See \(Procedure.topics.citation) and \(Procedure.clientSettings.citation).
 
@@ -67,8 +67,8 @@ extension ClusterReadme {
 
           ./cluster.sh tunnel
 
-      This forwards the cluster to `\(cluster.bootstrapServers(listener))` until you press Ctrl-C, and prints client \
-      settings. It needs no VPN or open port, and carries less than 1 MB/s.
+      The tunnel forwards the cluster to `\(cluster.bootstrapServers(listener))` until you press Ctrl-C, and prints client \
+      settings. A tunnel needs no VPN or open port, and carries less than 1 MB/s.
 
       \(developerAccess(cluster))
       """
@@ -76,12 +76,12 @@ extension ClusterReadme {
 
   private static func developerAccess(_ cluster: Cluster) -> String {
     let text: String =
-      "For the tunnel, give developers `iam/developer.json`. It runs no command on a node, but reaches **every TCP port of the nodes**, "
+      "For the tunnel, give developers `iam/developer.json`. That policy runs no command on a node, but reaches **every TCP port of the nodes**, "
       + "even those that are localhost only (see Ports)."
     guard cluster.isSecured else { return text }
     let open: [String] = cluster.portsWithoutLogin.map { "\($0.what) on port \($0.port)" }
-    return text + (open.isEmpty ? "" : " That includes \(formattedList(open)), with full access and no login.")
-      + " Kafka needs a login: run `./cluster.sh connect USER` for them, and hand over `DIRECTORY/\(secrets)/USER`. They copy it to the same path, and run `./cluster.sh tunnel USER`."
+    return text + (open.isEmpty ? "" : " Those ports include \(formattedList(open)), with full access and no login.")
+      + " Kafka needs a login: run `./cluster.sh connect USER` for them, and hand over `DIRECTORY/\(secrets)/USER`. They copy that directory to the same path, and run `./cluster.sh tunnel USER`."
   }
 
   private static func settings(for cluster: Cluster) -> String {
@@ -89,7 +89,7 @@ extension ClusterReadme {
       return "`security.users` in the profile is empty, so no application can connect yet."
     }
     return """
-      It saves the settings of user `\(user)` in `DIRECTORY/\(secrets)/\(user)`, which git ignores: `client.properties` for Java, and \
+      `connect` also saves the settings of user `\(user)` in `DIRECTORY/\(secrets)/\(user)`, which git ignores: `client.properties` for Java, and \
       `kcat.conf` for kcat and other librdkafka clients. For another user, run `./cluster.sh connect USER`.
       """
   }

@@ -37,7 +37,7 @@ package enum ClusterReadme {
       \(cluster.release.version))\(upstream.map { ", based on \($0.markdownCode)" } ?? "")\(regionAndCost(of: cluster)). \
       The data volumes \(cluster.diskLimit.prefix(before: ";")).
 
-      **kafka-cloud-init has not run on real AWS yet,** only against a simulation. Rehearse a replacement and a restore before you rely on it.
+      **kafka-cloud-init has not run on real AWS yet,** only against a simulation. Rehearse a replacement and a restore before you rely on the cluster.
 
       \(missingProtection(of: cluster))
 
@@ -64,7 +64,7 @@ package enum ClusterReadme {
         "Review",
         [
           review(of: cluster, packedAs: packing, encodings), disks(of: cluster), permissions(cluster), script,
-          details("What that policy reaches", exceptions(of: policy)),
+          details("What the operator's policy reaches", exceptions(of: policy)),
         ]
       ),
     ]
@@ -132,7 +132,7 @@ package enum ClusterReadme {
 
           ./cluster.sh ui
 
-      This prints the address\(first.login == nil ? "" : " and the login"), and forwards it until you press Ctrl-C.\(others.isEmpty ? "" : " Use \(formattedList(others)).")
+      The command prints the address\(first.login == nil ? "" : " and the login"), and forwards the port until you press Ctrl-C.\(others.isEmpty ? "" : " Use \(formattedList(others)).")
 
       """
   }
@@ -157,8 +157,8 @@ package enum ClusterReadme {
   static func review(of cluster: Cluster, packedAs packing: Packing, _ encodings: [Encoding]) -> String {
     let file = "DIRECTORY/\(cluster.nodeGroups[0].directoryName)/user-data"
     let ofGzip: String = """
-      `user-data.yaml` is the text of the gzip file, and [`support.sh`](support.sh) has its boot steps with their comments. This prints nothing if \
-      the two forms of the user-data match:
+      `user-data.yaml` is the text of the gzip file, and [`support.sh`](support.sh) has its boot steps with their comments. To check that \
+      the two forms of the user-data match, run this command, which then prints nothing:
 
           \(encodings[0] == .gzip ? "gunzip < \(file).gz" : "base64 --decode < \(file).gz.base64 | gunzip") | diff - \(file).yaml
       """
@@ -173,10 +173,10 @@ package enum ClusterReadme {
       let firstLine = "/^grep -q .CLUSTER=/"
       onlyCode = " | sed '\(firstLine),$d'"
       settings =
-        "\n\nThis prints the settings that `support.sh` adds to `node.env`:\n\n    decode /etc/kafka-node/support.sh | sed -n '\(firstLine),$p'"
+        "\n\nTo print the settings that `support.sh` adds to `node.env`:\n\n    decode /etc/kafka-node/support.sh | sed -n '\(firstLine),$p'"
     }
     return (encodings[0].isCompressed ? "\(ofGzip)\n\n" : "") + """
-      To fit EC2's limit, some files in the user-data are encoded. `decode` prints one, and `diff` prints nothing if it matches its readable \
+      To fit EC2's limit, some files in the user-data are encoded. `decode` prints such a file, and `diff` prints nothing if the file matches its readable \
       copy. [`support.sh`](support.sh) has the boot steps, their safety checks and the systemd units.
 
           decode() { sed -n "\\|^- path: $1\\$|,/^  content/s/^  content: //p" \(file).yaml | base64 --decode | gunzip; }
@@ -192,7 +192,7 @@ package enum ClusterReadme {
         "Each data volume has the tags `\(Tag.clusterKey)` and `\(Tag.brokerKey)`. At boot, an instance attaches \(claimed). Never remove "
           + "these tags from a volume in use, or copy them to a second volume."
       } else if !cluster.routes.createGroups {
-        "The data volume is created with the first instance, and is kept when that is terminated."
+        "The data volume is created with the first instance, and is kept when that instance is terminated."
       } else {
         "The data volume is created with the instance. A replacement starts with an empty volume and replicates from the other brokers; "
           + "topics with one replica lose their data. The old volume remains and is billed."

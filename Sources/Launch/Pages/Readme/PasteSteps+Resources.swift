@@ -31,7 +31,7 @@ extension PasteSteps {
     return """
       ## What prepare creates
 
-      To use your own tools instead, create these, and tag them with \(ClusterReadme.describe(Tag.identity(of: cluster))). \(Self.endOfDraft)
+      To use your own tools instead, create the following resources, and tag them with \(ClusterReadme.describe(Tag.identity(of: cluster))). \(Self.endOfDraft)
 
       \(table)
       """
@@ -51,7 +51,7 @@ extension PasteSteps {
       return "none: your own DNS must resolve each [host name](#nodes) to its instance"
     }
     return "an A record for each [host name](#nodes), in the VPC's private hosted zone `\(domain)`"
-      + (cluster.hasSharedDomain ? " if it has one. A new zone would hide that domain's other DNS records" : "")
+      + (cluster.hasSharedDomain ? " if the VPC has one. A new zone would hide that domain's other DNS records" : "")
   }
 
   private var role: String? {

@@ -52,8 +52,8 @@ struct PasteSteps {
 
       \(ClusterReadme.withPaths(ClusterReadme.certificateAuthority(of: cluster), in: directory))
 
-      **To paste it yourself, go to step 1.** Otherwise this command does all steps, with an AWS CLI from 2025 or later\(difference). \
-      It prints its plan and the cost, and then launches; `--dry-run` stops after the plan.
+      **To paste the file yourself, go to step 1.** Otherwise `launch` does all steps, with an AWS CLI from 2025 or later\(difference). \
+      The command prints its plan and the cost, and then launches; `--dry-run` stops after the plan.
 
           \(script) launch
       """
@@ -65,8 +65,8 @@ struct PasteSteps {
       cluster.hasExampleZone
       ? "**First replace the placeholder** in `route53.zone_id`, or write `route53: {}`, and render again. " : ""
     let text = """
-      \(zone)This creates [what the nodes need](#what-prepare-creates) in \(hasNetwork ? "the profile's VPC" : "your default VPC (for another, set `network.vpc`)"), \
-      and prints the ids to select in the next steps. `--dry-run` shows its plan. After an error, run it again.
+      \(zone)`prepare` creates [what the nodes need](#what-prepare-creates) in \(hasNetwork ? "the profile's VPC" : "your default VPC (for another, set `network.vpc`)"), \
+      and prints the ids to select in the next steps. `--dry-run` shows its plan. After an error, run `prepare` again.
 
           \(script) prepare
       """
@@ -95,7 +95,7 @@ struct PasteSteps {
     let text = """
       In the EC2 console, create \(cluster.nodeGroups.count == 1 ? "a launch template" : "one launch template for each broker") with these \
       settings, and without a subnet. Keep the names and tags, by which `cluster.sh` finds your resources. For your own tools, \
-      `launch-template.json` beside the user-data has these settings and some optional tags. Add the security group's id if it has none.
+      `launch-template.json` beside the user-data has these settings and some optional tags. If that file names no security group, add the group's id.
 
       \(ClusterReadme.templateSettings(cluster, encodings))
       """
@@ -118,9 +118,9 @@ struct PasteSteps {
       ? "A replacement instance starts in the zone that lost one, and attaches the data volume there."
       : "**A replacement instance starts with an empty data volume.**"
     let ownership =
-      "The tag `kafka-created-by` lets `cluster.sh` enlarge and delete the group. Without it, resize the group yourself, and delete it before you run `cluster.sh delete`."
+      "The tag `kafka-created-by` lets `cluster.sh` enlarge and delete the group. Without the tag, resize the group yourself, and delete it before you run `cluster.sh delete`."
     let text = """
-      Choose Actions › Create Auto Scaling group, with a capacity of 0. Then edit the group: suspend `\(AutoScalingGroup.suspendedProcess)`, and set the capacity. `autoscaling/` has its settings for the AWS CLI. \
+      Choose Actions › Create Auto Scaling group, with a capacity of 0. Then edit the group: suspend `\(AutoScalingGroup.suspendedProcess)`, and set the capacity. `autoscaling/` has the group's settings for the AWS CLI. \
       \(replacement)
 
       \(ClusterReadme.groupSettings(cluster))
@@ -141,12 +141,12 @@ struct PasteSteps {
     let formatting =
       cluster.data.format == .never ? " Each node waits until you run `sudo kafka-node format` on it." : ""
     let text = """
-      Once the instances run, **run `prepare` again.** It \(formattedList(effects.compactMap(\.self))).\(formatting)
+      Once the instances run, **run `prepare` again.** The second run \(formattedList(effects.compactMap(\.self))). Then follow the boot with `status`.\(formatting)
 
           \(script) prepare
           \(script) status
 
-      After up to ten minutes, the status ends with `healthy`. Otherwise it prints what to do; see also \(Procedure.troubleshooting.citation).
+      After up to ten minutes, the status ends with `healthy`. Otherwise the status says what to do; see also \(Procedure.troubleshooting.citation).
 
       \(emailConfirmation)
       """
@@ -157,12 +157,12 @@ struct PasteSteps {
     guard case .email(let address) = cluster.alarmReceiver else { return "" }
     return
       "**Within two days, open the link in the email that AWS sends to** \(address.markdownCode), or no alarm reaches you. "
-      + "If it has expired, delete the stack `\(AlarmStack(of: cluster).name)`, and run `prepare` again."
+      + "If the link has expired, delete the stack `\(AlarmStack(of: cluster).name)`, and run `prepare` again."
   }
 
   private var checkInConsole: Step {
     let text = """
-      After up to ten minutes, select the instance, and choose Connect › EC2 Instance Connect, as `\(cluster.operatingSystem.user)`. Run:
+      After up to ten minutes, select the instance, and choose Connect › EC2 Instance Connect, as `\(cluster.operatingSystem.user)`. To see the broker's state, run:
 
           sudo kafka-node status
 
