@@ -1,9 +1,9 @@
 #cloud-config
-# kafka-cloud-init: any of the 3 brokers of asg; a tag on its data volume sets the broker id, launch 8bee3156
+# kafka-cloud-init: any of the 3 brokers of asg; a tag on its data volume sets the broker id, launch 8c05b758
 # Troubleshooting: sudo kafka-node status
 # Requires an existing data volume with the tags kafka-cluster=asg kafka-broker-id=ID
 # Requires the IAM role of instance profile kafka-asg.
-# Requires the Route 53 hosted zone Z0123456789ABCDEFGHIJ.
+# Requires the Route 53 hosted zone example.internal.
 # Paste the gzip file instead.
 write_files:
 - path: /etc/kafka-node/broker-1.yml
@@ -280,7 +280,7 @@ write_files:
     COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
     BROKER_SERVICES='controller broker'
     SCHEMAS='_schemas --replication-factor 3'
-    HOSTED_ZONE='Z0123456789ABCDEFGHIJ'
+    HOSTED_ZONE='example.internal'
     QUORUM='3'
     BROKER_ID=''
     STEPS='packages claim disk mount directories secrets route53 start verify schemas services checkout'
@@ -323,6 +323,8 @@ write_files:
     Wants=kafka-node-boot.service
     [Service]
     RemainAfterExit=yes
+    EnvironmentFile=-/etc/environment
+    ExecStop=-/usr/bin/timeout 30 /usr/sbin/kafka-node leave
     ExecStop=-/usr/sbin/kafka-node stop_containers
     TimeoutStopSec=10min
     [Install]
@@ -998,6 +1000,18 @@ write_files:
         fi
       done
       return 1
+    }
+    step_leave() {
+      local address marker=/etc/kafka-node/route53
+      if [[ $(systemctl list-jobs) != *poweroff.target* ]] || [ ! -e $marker ]; then
+        return
+      fi
+      use_aws
+      [ "$(aws ec2 describe-instances --instance-ids "$(instance_metadata instance-id)" --output text \
+        --query 'Reservations[].Instances[].State.Name')" = shutting-down ] || return 0
+      address=$(instance_metadata local-ipv4)
+      rm $marker
+      change_dns_record DELETE "$address"
     }
     has_data() {
       [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
