@@ -9,11 +9,12 @@
 #   plan.sh              Collects, prints and enforces the plan.
 #   differences.sh       Describes changes with their old and new values.
 #   destructive.sh       Every destructive call to AWS.
-#   account.sh           Checks the account, the region, and who owns the cluster.
+#   account.sh           Checks the account and the region, and adds a cluster ID.
 #   history.sh           Records the cluster's history in the output directory.
 #   resources.sh         Lists the cluster's instances, volumes and snapshots.
 #   checks.sh            Checks that instances can be terminated and launched.
 #   set-aside.sh         Sets data volumes aside, and takes snapshots.
+#   classification.sh    Decides whose the cluster is, and whether it has run.
 #   neighbors.sh         Protects other clusters whose ID or host names a copied profile has kept.
 #   requirements.sh      Records which settings the data requires.
 #   running-state.sh     Refuses files that do not fit the running cluster.
@@ -859,7 +860,7 @@ remove_from_state() {
 # END destructive calls
 
 # ==> account.sh <==
-# Checks the account, the region, and who owns the cluster.
+# Checks the account and the region, and adds a cluster ID.
 # Sets ACCOUNT and REGION, and checks them against the profile and the history.
 check_account() {
   local account='' region='' fix='Switch credentials' region_fix
@@ -880,80 +881,6 @@ check_account() {
     "render into another directory."
 }
 
-# Loads the AWS resources before a command changes them, and verifies that they belong to this cluster.
-load_cluster() {
-  load_resources
-  # If cluster_id was added to the profile after the launch, adopt the resources that have no ID tag yet.
-  if [[ $name = launch || $name = roll ]] && [ "$WITHOUT_ID" ] && grep -qs ^up launched-in && ! grep -q ^id launched-in; then
-    add_cluster_id
-  fi
-  if [[ $FOREIGN_INSTANCES && -e prepared-in ]]; then
-    log "If these instances are yours, they lack the cluster's ID: $(xargs <<< "$FOREIGN_INSTANCES")"
-    print_tagging_advice
-  fi
-  [ -z "$FOREIGN_INSTANCES" ] || fail "another cluster named $CLUSTER is running in this region. Choose a different name."
-  if [[ $name != restore && $name != delete ]]; then check_no_pending_restore; fi
-  if [[ $name != stop && $name != start && $name != delete ]]; then check_not_stopped; fi
-  # Somebody else may have launched a cluster of this name since `prepare`.
-  if [[ $DATA_VOLUMES$INSTANCES && ! -e launched-in && (! -e prepared-in || $INSTANCES && $name != prepare) ]]; then
-    if [ -z "$CLUSTER_ID" ] || has_other_hosts; then confirm_ownership; fi
-  fi
-  recognize_launch
-  # The other commands deploy nothing, or replace all data.
-  if [[ ! $name =~ ^(stop|start|delete|restore)$ ]]; then check_running_state; fi
-  # Pasted user-data may run in a VPC that the profile does not name.
-  if [ -z "$VPC$(nodes subnet subnet!=-)" ]; then VPC=$(instances vpc vpc!=None | first); fi
-}
-
-# Without a terminal, the user-data or the host names must show that the cluster is ours.
-# That is not enough for --yes, or to delete or restore it.
-confirm_ownership() {
-  log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
-  if is_dry_run; then return; fi
-  if [ -t 0 ] && ! has_option --yes; then
-    plan_question "Is it your cluster?" none
-  elif has_option --yes || [[ $name = delete || $name = restore ]] || ! { runs_own_user_data || has_own_hosts; }; then
-    fail "cannot verify that the cluster is yours. If it is, run: printf '$ACCOUNT $REGION\\nup $BROKERS\\n' > ${self%/*}/launched-in"
-  fi
-}
-
-# Whether an instance has user-data that was rendered into this directory. A first deployment needs its CA before it has instances.
-runs_own_user_data() {
-  local instance file hash known=$EARLIER_USER_DATA
-  if [[ $name =~ ^(authority|prepare)$ && -z $INSTANCES$(volumes id requires!=None) ]]; then return; fi
-  for file in broker*/user-data.yaml; do known+=" $(hash_user_data < "$file")"; done
-  for instance in $(instances id); do
-    hash=$(user_data "$instance" | hash_user_data) || exit
-    if [[ $known = *"$hash"* ]]; then return; fi
-  done
-  return 1
-}
-
-# Whether each broker has the profile's host name and zone. Everybody who tries a shipped profile has the same ones.
-has_own_hosts() {
-  local table=instances broker id zone host text
-  if [ -z "$(instances id broker!=None)" ]; then table=volumes; fi
-  [[ -z $SHIPPED_NAME && $($table id broker!=None) ]] || return
-  while read -r -u 3 broker id zone; do
-    host=$(node "$broker" host)
-    [[ $host && $(nodes broker "broker=$broker" "zone=$zone -") ]] || return
-    if [ $table = instances ]; then
-      text=$(user_data "$id") || exit
-    else
-      text=$(aws ec2 describe-volumes --volume-ids "$id" --query "Volumes[].[$(tag_query Name)]") || exit
-    fi
-    tr -cs 'A-Za-z0-9.-' '\n' <<< "$text" | grep -xF -e "$host" > /dev/null || return
-  done 3<<< "$($table broker,id,zone broker!=None)"
-}
-
-# Whether the running cluster has none of the profile's host names, as when a copy has kept both the name and the ID.
-has_other_hosts() {
-  local data
-  [ "$INSTANCES" ] || return
-  data=$(user_data "$(instances id | first)" | decode_files) || exit
-  is_own_user_data <<< "$data" && ! tr -cs 'A-Za-z0-9.-' '\n' <<< "$data" | grep -xF -e "$(nodes host)" > /dev/null && ! runs_own_user_data
-}
-
 # Treats resources without a cluster ID as part of this cluster. `apply` tags them once all checks have passed.
 add_cluster_id() {
   plan_step "Tag these data volumes, their snapshots and the instances with the cluster ID $CLUSTER_ID:" $WITHOUT_ID
@@ -971,19 +898,6 @@ tag_cluster_id() {
       aws ec2 create-tags --resources $id --tags "Key=kafka-cluster-id,Value=$CLUSTER_ID"
     done
   fi
-}
-
-# check_owner TAGS NAME: exits if the resource belongs to another cluster. Resources that predate cluster_id have no ID tag.
-check_owner() {
-  if [[ $CLUSTER_ID && $1 = *"$CLUSTER_ID"* ]]; then return; fi
-  if [[ $1 != *kafka-cluster-id* && (-z $CLUSTER_ID || $DATA_VOLUMES$INSTANCES) ]]; then return; fi
-  fail "$2 belongs to another cluster named $CLUSTER. Choose a different name, or delete that cluster from its own directory."
-}
-
-# refuse_unrelated KIND NAME: a resource has one of the cluster's names, but not its tags. `delete` leaves it alone; other commands exit.
-refuse_unrelated() {
-  [ "$name" = delete ] || fail "an unrelated $1 is named $2. Delete it, or choose a different cluster name."
-  plan_step "Keep the $1 $2, which does not belong to this cluster."
 }
 
 # ==> history.sh <==
@@ -1014,45 +928,6 @@ forget_lines() {
   if [ ! -e launched-in ]; then return; fi
   sed "/$1/d" launched-in > launched-in.new
   mv launched-in.new launched-in
-}
-
-# The line "up BROKERS" tells a broker whose volume is lost from a new one.
-is_launched() { print_history | grep ^up > /dev/null; }
-
-# Adds that line for a cluster that was launched without this directory, or from pasted user-data.
-recognize_launch() {
-  if is_launched || [ -z "$DATA_VOLUMES$INSTANCES" ]; then return; fi
-  if [ "$(volumes id requires!=None)" ]; then
-    # Only a launched cluster gets that tag.
-    remember "up $BROKERS"
-  elif [[ $name != prepare && ! -e prepared-in ]]; then
-    [ -e launched-in ] || remember "up $BROKERS"
-  elif [ -z "$CLAIMS" ]; then
-    # The user launches one instance after the other, and each creates its volume.
-    remember "up $(present_brokers)"
-  elif has_run; then
-    remember "up $BROKERS"
-  fi
-}
-
-present_brokers() { nodes broker "broker=$(volumes broker) $(instances broker)" | xargs; }
-
-# Whether AWS shows that an instance may have used the data volumes. It lists a terminated one for about an hour (EC2 API reference,
-# DescribeInstances), but the DNS records show it for longer.
-has_run() {
-  local launches
-  if [ "$INSTANCES$TERMINATING$RESTORE_VOLUMES$(volumes id instance!=None)" ]; then return; fi
-  launches=$(aws ec2 describe-instances --filters "Name=tag:kafka-cluster,Values=$CLUSTER" --query 'Reservations[].Instances[].[LaunchTime]') || exit
-  [[ ! $(sort <<< "$launches" | tail -n 1) < $(volumes created | sort | first) ]] || has_written_dns_record
-}
-
-# A node overwrites its placeholder. In the cluster's own zone it deletes that DNS record when it is terminated, and only the wildcard stays.
-has_written_dns_record() {
-  local dns_zone=$HOSTED_ZONE dns_vpc rows
-  if [ "$PRIVATE_ZONE" ]; then load_private_zone; fi
-  rows=${dns_zone:+$(address_records "$dns_zone")} || exit
-  if [ "$(select_rows 'host ttl address' host "host=$(host_names)" "address!=$PLACEHOLDER_ADDRESS" <<< "$rows")" ]; then return; fi
-  [ "$(select_rows 'host ttl address' host "address=$PLACEHOLDER_ADDRESS" <<< "$rows")" = "*.$PRIVATE_ZONE" ]
 }
 
 # ==> resources.sh <==
@@ -1402,6 +1277,141 @@ tag_specification() { echo "[{\"ResourceType\": \"$1\", \"Tags\": [$(printf '{"K
 
 now() { date -u +%Y-%m-%dT%H:%M:%S; }
 
+# ==> classification.sh <==
+# Decides whose the cluster is, and whether it has run.
+has_volumes_or_instances() { [ "$DATA_VOLUMES$INSTANCES" ]; }
+has_deployed_from_here() { [ -e launched-in ]; }
+has_only_prepared_here() { [ -e prepared-in ]; }
+has_recorded_launch() { grep -qs ^up launched-in; }
+has_recorded_ca() { grep -qsx authority launched-in; }
+launched_brokers() { print_history | grep ^up; }
+
+# The line "up BROKERS" tells a broker whose volume is lost from a new one.
+is_launched() { print_history | grep ^up > /dev/null; }
+
+# Adds that line for a cluster that was launched without this directory, or from pasted user-data.
+recognize_launch() {
+  if is_launched || [ -z "$DATA_VOLUMES$INSTANCES" ]; then return; fi
+  if [ "$(volumes id requires!=None)" ]; then
+    # Only a launched cluster gets that tag.
+    remember "up $BROKERS"
+  elif [[ $name != prepare && ! -e prepared-in ]]; then
+    [ -e launched-in ] || remember "up $BROKERS"
+  elif [ -z "$CLAIMS" ]; then
+    # The user launches one instance after the other, and each creates its volume.
+    remember "up $(present_brokers)"
+  elif has_run; then
+    remember "up $BROKERS"
+  fi
+}
+
+present_brokers() { nodes broker "broker=$(volumes broker) $(instances broker)" | xargs; }
+
+# Whether AWS shows that an instance may have used the data volumes. It lists a terminated one for about an hour (EC2 API reference,
+# DescribeInstances), but the DNS records show it for longer.
+has_run() {
+  local launches
+  if [ "$INSTANCES$TERMINATING$RESTORE_VOLUMES$(volumes id instance!=None)" ]; then return; fi
+  launches=$(aws ec2 describe-instances --filters "Name=tag:kafka-cluster,Values=$CLUSTER" --query 'Reservations[].Instances[].[LaunchTime]') || exit
+  [[ ! $(sort <<< "$launches" | tail -n 1) < $(volumes created | sort | first) ]] || has_written_dns_record
+}
+
+# A node overwrites its placeholder. In the cluster's own zone it deletes that DNS record when it is terminated, and only the wildcard stays.
+has_written_dns_record() {
+  local dns_zone=$HOSTED_ZONE dns_vpc rows
+  if [ "$PRIVATE_ZONE" ]; then load_private_zone; fi
+  rows=${dns_zone:+$(address_records "$dns_zone")} || exit
+  if [ "$(select_rows 'host ttl address' host "host=$(host_names)" "address!=$PLACEHOLDER_ADDRESS" <<< "$rows")" ]; then return; fi
+  [ "$(select_rows 'host ttl address' host "address=$PLACEHOLDER_ADDRESS" <<< "$rows")" = "*.$PRIVATE_ZONE" ]
+}
+
+# Loads the AWS resources before a command changes them, and verifies that they belong to this cluster.
+load_cluster() {
+  load_resources
+  # If cluster_id was added to the profile after the launch, adopt the resources that have no ID tag yet.
+  if [[ $name = launch || $name = roll ]] && [ "$WITHOUT_ID" ] && grep -qs ^up launched-in && ! grep -q ^id launched-in; then
+    add_cluster_id
+  fi
+  if [[ $FOREIGN_INSTANCES && -e prepared-in ]]; then
+    log "If these instances are yours, they lack the cluster's ID: $(xargs <<< "$FOREIGN_INSTANCES")"
+    print_tagging_advice
+  fi
+  [ -z "$FOREIGN_INSTANCES" ] || fail "another cluster named $CLUSTER is running in this region. Choose a different name."
+  if [[ $name != restore && $name != delete ]]; then check_no_pending_restore; fi
+  if [[ $name != stop && $name != start && $name != delete ]]; then check_not_stopped; fi
+  # Somebody else may have launched a cluster of this name since `prepare`.
+  if [[ $DATA_VOLUMES$INSTANCES && ! -e launched-in && (! -e prepared-in || $INSTANCES && $name != prepare) ]]; then
+    if [ -z "$CLUSTER_ID" ] || has_other_hosts; then confirm_ownership; fi
+  fi
+  recognize_launch
+  # The other commands deploy nothing, or replace all data.
+  if [[ ! $name =~ ^(stop|start|delete|restore)$ ]]; then check_running_state; fi
+  # Pasted user-data may run in a VPC that the profile does not name.
+  if [ -z "$VPC$(nodes subnet subnet!=-)" ]; then VPC=$(instances vpc vpc!=None | first); fi
+}
+
+# Without a terminal, the user-data or the host names must show that the cluster is ours.
+# That is not enough for --yes, or to delete or restore it.
+confirm_ownership() {
+  log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
+  if is_dry_run; then return; fi
+  if [ -t 0 ] && ! has_option --yes; then
+    plan_question "Is it your cluster?" none
+  elif has_option --yes || [[ $name = delete || $name = restore ]] || ! { runs_own_user_data || has_own_hosts; }; then
+    fail "cannot verify that the cluster is yours. If it is, run: printf '$ACCOUNT $REGION\\nup $BROKERS\\n' > ${self%/*}/launched-in"
+  fi
+}
+
+# Whether an instance has user-data that was rendered into this directory. A first deployment needs its CA before it has instances.
+runs_own_user_data() {
+  local instance file hash known=$EARLIER_USER_DATA
+  if [[ $name =~ ^(authority|prepare)$ && -z $INSTANCES$(volumes id requires!=None) ]]; then return; fi
+  for file in broker*/user-data.yaml; do known+=" $(hash_user_data < "$file")"; done
+  for instance in $(instances id); do
+    hash=$(user_data "$instance" | hash_user_data) || exit
+    if [[ $known = *"$hash"* ]]; then return; fi
+  done
+  return 1
+}
+
+# Whether each broker has the profile's host name and zone. Everybody who tries a shipped profile has the same ones.
+has_own_hosts() {
+  local table=instances broker id zone host text
+  if [ -z "$(instances id broker!=None)" ]; then table=volumes; fi
+  [[ -z $SHIPPED_NAME && $($table id broker!=None) ]] || return
+  while read -r -u 3 broker id zone; do
+    host=$(node "$broker" host)
+    [[ $host && $(nodes broker "broker=$broker" "zone=$zone -") ]] || return
+    if [ $table = instances ]; then
+      text=$(user_data "$id") || exit
+    else
+      text=$(aws ec2 describe-volumes --volume-ids "$id" --query "Volumes[].[$(tag_query Name)]") || exit
+    fi
+    tr -cs 'A-Za-z0-9.-' '\n' <<< "$text" | grep -xF -e "$host" > /dev/null || return
+  done 3<<< "$($table broker,id,zone broker!=None)"
+}
+
+# Whether the running cluster has none of the profile's host names, as when a copy has kept both the name and the ID.
+has_other_hosts() {
+  local data
+  [ "$INSTANCES" ] || return
+  data=$(user_data "$(instances id | first)" | decode_files) || exit
+  is_own_user_data <<< "$data" && ! tr -cs 'A-Za-z0-9.-' '\n' <<< "$data" | grep -xF -e "$(nodes host)" > /dev/null && ! runs_own_user_data
+}
+
+# check_owner TAGS NAME: exits if the resource belongs to another cluster. Resources that predate cluster_id have no ID tag.
+check_owner() {
+  if [[ $CLUSTER_ID && $1 = *"$CLUSTER_ID"* ]]; then return; fi
+  if [[ $1 != *kafka-cluster-id* && (-z $CLUSTER_ID || $DATA_VOLUMES$INSTANCES) ]]; then return; fi
+  fail "$2 belongs to another cluster named $CLUSTER. Choose a different name, or delete that cluster from its own directory."
+}
+
+# refuse_unrelated KIND NAME: a resource has one of the cluster's names, but not its tags. `delete` leaves it alone; other commands exit.
+refuse_unrelated() {
+  [ "$name" = delete ] || fail "an unrelated $1 is named $2. Delete it, or choose a different cluster name."
+  plan_step "Keep the $1 $2, which does not belong to this cluster."
+}
+
 # ==> neighbors.sh <==
 # Protects other clusters whose ID or host names a copied profile has kept.
 # clusters_with_id TAG: prints the other clusters whose volumes have this cluster's ID in that tag.
@@ -1414,7 +1424,7 @@ clusters_with_id() {
 # Clusters that already share an ID keep it, because their data depends on it.
 check_id_unused() {
   local others
-  if [ "$DATA_VOLUMES$RESTORE_VOLUMES$INSTANCES" ]; then return; fi
+  if has_volumes_or_instances || [ "$RESTORE_VOLUMES" ]; then return; fi
   others=$(clusters_with_id kafka-cluster-id)
   [ -z "$others" ] || fail "the cluster $others already has the ID $CLUSTER_ID, so nothing was changed. If you have renamed that cluster," \
     "restore its name. If this profile is a copy, set cluster_id: $(openssl rand -hex 4)QAC$(openssl rand -hex 5)A and draft: true in it, and render again."
@@ -1490,7 +1500,7 @@ has_recorded_requirements() {
 # The tag kafka-requires is set before a roll restarts the first broker, and misses changes by hand. So if it does not fit, the nodes decide.
 check_running_state() {
   local tags tag
-  [[ -z $NEEDS_DATA || $DATA_VOLUMES$INSTANCES ]] || fail "these files continue a cluster that has grown or is migrating, and cannot start" \
+  [ -z "$NEEDS_DATA" ] || has_volumes_or_instances || fail "these files continue a cluster that has grown or is migrating, and cannot start" \
     "a new one. To get its data back, run $self restore. For a new cluster, remove this directory and render again."
   tags=$(volumes requires "broker=$BROKERS" requires!=None | sort -u)
   for tag in ${tags:-None}; do
@@ -1631,7 +1641,7 @@ plan_risk() {
   mark_plan_risky
 }
 
-mark_plan_risky() { if [ "$INSTANCES$DATA_VOLUMES" ]; then : > "$scratch/plan/risky"; fi; }
+mark_plan_risky() { if has_volumes_or_instances; then : > "$scratch/plan/risky"; fi; }
 
 # plan_risks SENTENCES: one on each line.
 plan_risks() {
@@ -1669,7 +1679,7 @@ are_files_current() {
 # For files that are not current. Those of a job that renders into an empty directory have no history, and no launched-in either.
 are_files_known_to_be_old() {
   if [ "$EARLIER_USER_DATA" ] && ! was_rendered_here unrecorded; then return; fi
-  grep -qs ^up launched-in || return
+  has_recorded_launch || return
   if [ -z "$EARLIER_USER_DATA" ] && ! is_template_descended; then return; fi
   ! is_user_data_descended "${BROKERS%% *}" && was_ever_deployed "${BROKERS%% *}"
 }
@@ -2032,10 +2042,10 @@ run_launch() {
 plan_launch_checks() {
   check_id_unused
   check_stage_prepared
-  if [ -z "$DATA_VOLUMES$INSTANCES" ]; then check_untagged; fi
+  has_volumes_or_instances || check_untagged
   # Unless nodes claim their volumes, only a new instance creates one.
   if [[ $name = launch || $CLAIMS ]]; then plan_lost_volumes; fi
-  if [ -z "$DATA_VOLUMES$INSTANCES" ]; then skip_stage; fi
+  has_volumes_or_instances || skip_stage
   check_public_addresses "$BROKERS"
   check_capacity "$(missing_brokers)"
 }
@@ -2060,7 +2070,7 @@ remaining_volumes=''
 
 # Prints the previously launched brokers whose data volume is missing. Omits brokers that are new in the profile.
 lost_brokers() {
-  nodes broker "broker=$(print_history | grep ^up)" "broker!=$(volumes broker) $(instances broker ${CLAIMS:+disk!=None})" | xargs
+  nodes broker "broker=$(launched_brokers)" "broker!=$(volumes broker) $(instances broker ${CLAIMS:+disk!=None})" | xargs
 }
 
 plan_lost_volumes() {
@@ -2068,7 +2078,7 @@ plan_lost_volumes() {
   lost=$(lost_brokers)
   if [ -z "$lost" ]; then return; fi
   blank_brokers=$lost
-  if [[ $CLAIMS && -z $TRACKS_RESOURCES$INSTANCES && ! -e launched-in ]]; then log "If the cluster has never run, cancel, and run $self prepare first."; fi
+  if [[ $CLAIMS && -z $TRACKS_RESOURCES$INSTANCES ]] && ! has_deployed_from_here; then log "If the cluster has never run, cancel, and run $self prepare first."; fi
   if (($(nodes broker "broker=$lost" "broker=$VOTERS" | wc -l) * 2 < $(wc -w <<< "$VOTERS"))); then
     plan_blank_volumes "$lost"
     held=$lost
@@ -2471,7 +2481,7 @@ client_blocks() {
 check_untagged() {
   local listed candidates zones data instance matches=''
   # The history shows that any earlier cluster was launched with its tags.
-  if [ -z "$USES_AWS_CLI$PASTED" ] || grep -qs ^up launched-in; then return; fi
+  if [ -z "$USES_AWS_CLI$PASTED" ] || has_recorded_launch; then return; fi
   zones=$(nodes zone zone!=- | sort -u | paste -sd , -)
   listed=$(aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running,stopping,stopped \
     ${zones:+"Name=availability-zone,Values=$zones"} \
@@ -2920,7 +2930,7 @@ plan_session_role() {
   if [[ -z $SESSION_ROLE || ($name != prepare && $name != launch) ]]; then return; fi
   existing=$(session_role_region)
   # IAM may not show a role yet that `prepare` has just created.
-  if [[ -z $existing && -e prepared-in ]]; then
+  if [ -z "$existing" ] && has_only_prepared_here; then
     sleep 4
     existing=$(session_role_region)
   fi
@@ -3328,7 +3338,7 @@ plan_hosted_zone() {
   if [ -z "$PRIVATE_ZONE$HOSTED_ZONE$WRITES_DNS" ]; then return; fi
   # The nodes' policy needs the ID of the cluster's own zone at every deployment.
   [[ $PRIVATE_ZONE || $name = prepare ]] || { [ "$HOSTED_ZONE" ] && creates_pasted_group; } || return 0
-  if [ "$DATA_VOLUMES$INSTANCES" ] && ! can_read_zone; then return; fi
+  if has_volumes_or_instances && ! can_read_zone; then return; fi
   load_hosted_zone
   ! is_zone_of_neighbor || fail "the hosted zone $PRIVATE_ZONE of $dns_vpc belongs to another cluster (${zone_comment#* for })." \
     "Change nodes.host, and render again."
@@ -3950,7 +3960,7 @@ is_own_address() {
   local blocks users
   [[ $1 != *' '* ]] || return
   if [ "$(instances id "address=$1")" ]; then return; fi
-  [[ $DATA_VOLUMES$INSTANCES || -e launched-in ]] || return
+  has_volumes_or_instances || has_deployed_from_here || return
   blocks=$(vpc_cidr_blocks "$dns_vpc") || exit
   is_in_blocks "$1" "$blocks" || return
   # dns_record has looked at the primary addresses of instances, but not at others, such as those of load balancers and pods.
@@ -4339,7 +4349,7 @@ run_status() {
     problems=yes
   done
   check_no_pending_restore
-  if [[ $running && -e prepared-in ]]; then log "Warning: the launch is not finished${ALARMS:+, so there are no alarms}. Run $self prepare again."; fi
+  if [ "$running" ] && has_only_prepared_here; then log "Warning: the launch is not finished${ALARMS:+, so there are no alarms}. Run $self prepare again."; fi
   print_expiry $(client_users user)
   if [ "$BACKUP_TAG" ]; then print_backup_status; fi
   if [ "$IMAGE_NAMES" ]; then print_image_age; fi

@@ -14,7 +14,7 @@ extension ClusterScript {
     var parts: [CommandFile] = [
       .head, .lock, .cli, .plan, .differences, .destructive, .account, .history, .resources, .checks, .setAside,
     ]
-    parts += [.neighbors, .requirements, .runningState, .olderFiles]
+    parts += [.classification, .neighbors, .requirements, .runningState, .olderFiles]
     parts += [.rendered, .launch, .lostVolumes, .earlierVolumes, .beforeLaunch, .publicAddresses, .vpc]
     parts +=
       [.untagged, .deployment] + self.parts(of: cluster.route) + [

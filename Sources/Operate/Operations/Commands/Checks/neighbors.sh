@@ -9,7 +9,7 @@ clusters_with_id() {
 # Clusters that already share an ID keep it, because their data depends on it.
 check_id_unused() {
   local others
-  if [ "$DATA_VOLUMES$RESTORE_VOLUMES$INSTANCES" ]; then return; fi
+  if has_volumes_or_instances || [ "$RESTORE_VOLUMES" ]; then return; fi
   others=$(clusters_with_id kafka-cluster-id)
   [ -z "$others" ] || fail "the cluster $others already has the ID $CLUSTER_ID, so nothing was changed. If you have renamed that cluster," \
     "restore its name. If this profile is a copy, set cluster_id: $(openssl rand -hex 4)QAC$(openssl rand -hex 5)A and draft: true in it, and render again."

@@ -5,7 +5,7 @@ plan_risk() {
   mark_plan_risky
 }
 
-mark_plan_risky() { if [ "$INSTANCES$DATA_VOLUMES" ]; then : > "$scratch/plan/risky"; fi; }
+mark_plan_risky() { if has_volumes_or_instances; then : > "$scratch/plan/risky"; fi; }
 
 # plan_risks SENTENCES: one on each line.
 plan_risks() {
@@ -43,7 +43,7 @@ are_files_current() {
 # For files that are not current. Those of a job that renders into an empty directory have no history, and no launched-in either.
 are_files_known_to_be_old() {
   if [ "$EARLIER_USER_DATA" ] && ! was_rendered_here unrecorded; then return; fi
-  grep -qs ^up launched-in || return
+  has_recorded_launch || return
   if [ -z "$EARLIER_USER_DATA" ] && ! is_template_descended; then return; fi
   ! is_user_data_descended "${BROKERS%% *}" && was_ever_deployed "${BROKERS%% *}"
 }

@@ -3,7 +3,7 @@
 # The tag kafka-requires is set before a roll restarts the first broker, and misses changes by hand. So if it does not fit, the nodes decide.
 check_running_state() {
   local tags tag
-  [[ -z $NEEDS_DATA || $DATA_VOLUMES$INSTANCES ]] || fail "these files continue a cluster that has grown or is migrating, and cannot start" \
+  [ -z "$NEEDS_DATA" ] || has_volumes_or_instances || fail "these files continue a cluster that has grown or is migrating, and cannot start" \
     "a new one. To get its data back, run $self restore. For a new cluster, remove this directory and render again."
   tags=$(volumes requires "broker=$BROKERS" requires!=None | sort -u)
   for tag in ${tags:-None}; do

@@ -4,7 +4,7 @@
 check_untagged() {
   local listed candidates zones data instance matches=''
   # The history shows that any earlier cluster was launched with its tags.
-  if [ -z "$USES_AWS_CLI$PASTED" ] || grep -qs ^up launched-in; then return; fi
+  if [ -z "$USES_AWS_CLI$PASTED" ] || has_recorded_launch; then return; fi
   zones=$(nodes zone zone!=- | sort -u | paste -sd , -)
   listed=$(aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running,stopping,stopped \
     ${zones:+"Name=availability-zone,Values=$zones"} \

@@ -26,7 +26,7 @@ run_status() {
     problems=yes
   done
   check_no_pending_restore
-  if [[ $running && -e prepared-in ]]; then log "Warning: the launch is not finished${ALARMS:+, so there are no alarms}. Run $self prepare again."; fi
+  if [ "$running" ] && has_only_prepared_here; then log "Warning: the launch is not finished${ALARMS:+, so there are no alarms}. Run $self prepare again."; fi
   print_expiry $(client_users user)
   if [ "$BACKUP_TAG" ]; then print_backup_status; fi
   if [ "$IMAGE_NAMES" ]; then print_image_age; fi

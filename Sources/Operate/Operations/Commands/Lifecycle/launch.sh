@@ -41,10 +41,10 @@ run_launch() {
 plan_launch_checks() {
   check_id_unused
   check_stage_prepared
-  if [ -z "$DATA_VOLUMES$INSTANCES" ]; then check_untagged; fi
+  has_volumes_or_instances || check_untagged
   # Unless nodes claim their volumes, only a new instance creates one.
   if [[ $name = launch || $CLAIMS ]]; then plan_lost_volumes; fi
-  if [ -z "$DATA_VOLUMES$INSTANCES" ]; then skip_stage; fi
+  has_volumes_or_instances || skip_stage
   check_public_addresses "$BROKERS"
   check_capacity "$(missing_brokers)"
 }

@@ -48,7 +48,7 @@ is_own_address() {
   local blocks users
   [[ $1 != *' '* ]] || return
   if [ "$(instances id "address=$1")" ]; then return; fi
-  [[ $DATA_VOLUMES$INSTANCES || -e launched-in ]] || return
+  has_volumes_or_instances || has_deployed_from_here || return
   blocks=$(vpc_cidr_blocks "$dns_vpc") || exit
   is_in_blocks "$1" "$blocks" || return
   # dns_record has looked at the primary addresses of instances, but not at others, such as those of load balancers and pods.

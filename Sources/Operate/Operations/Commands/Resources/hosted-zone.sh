@@ -27,7 +27,7 @@ plan_hosted_zone() {
   if [ -z "$PRIVATE_ZONE$HOSTED_ZONE$WRITES_DNS" ]; then return; fi
   # The nodes' policy needs the ID of the cluster's own zone at every deployment.
   [[ $PRIVATE_ZONE || $name = prepare ]] || { [ "$HOSTED_ZONE" ] && creates_pasted_group; } || return 0
-  if [ "$DATA_VOLUMES$INSTANCES" ] && ! can_read_zone; then return; fi
+  if has_volumes_or_instances && ! can_read_zone; then return; fi
   load_hosted_zone
   ! is_zone_of_neighbor || fail "the hosted zone $PRIVATE_ZONE of $dns_vpc belongs to another cluster (${zone_comment#* for })." \
     "Change nodes.host, and render again."

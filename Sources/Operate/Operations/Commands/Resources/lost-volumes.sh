@@ -9,7 +9,7 @@ remaining_volumes=''
 
 # Prints the previously launched brokers whose data volume is missing. Omits brokers that are new in the profile.
 lost_brokers() {
-  nodes broker "broker=$(print_history | grep ^up)" "broker!=$(volumes broker) $(instances broker ${CLAIMS:+disk!=None})" | xargs
+  nodes broker "broker=$(launched_brokers)" "broker!=$(volumes broker) $(instances broker ${CLAIMS:+disk!=None})" | xargs
 }
 
 plan_lost_volumes() {
@@ -17,7 +17,7 @@ plan_lost_volumes() {
   lost=$(lost_brokers)
   if [ -z "$lost" ]; then return; fi
   blank_brokers=$lost
-  if [[ $CLAIMS && -z $TRACKS_RESOURCES$INSTANCES && ! -e launched-in ]]; then log "If the cluster has never run, cancel, and run $self prepare first."; fi
+  if [[ $CLAIMS && -z $TRACKS_RESOURCES$INSTANCES ]] && ! has_deployed_from_here; then log "If the cluster has never run, cancel, and run $self prepare first."; fi
   if (($(nodes broker "broker=$lost" "broker=$VOTERS" | wc -l) * 2 < $(wc -w <<< "$VOTERS"))); then
     plan_blank_volumes "$lost"
     held=$lost

@@ -10,7 +10,7 @@ plan_session_role() {
   if [[ -z $SESSION_ROLE || ($name != prepare && $name != launch) ]]; then return; fi
   existing=$(session_role_region)
   # IAM may not show a role yet that `prepare` has just created.
-  if [[ -z $existing && -e prepared-in ]]; then
+  if [ -z "$existing" ] && has_only_prepared_here; then
     sleep 4
     existing=$(session_role_region)
   fi

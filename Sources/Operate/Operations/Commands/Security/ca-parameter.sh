@@ -51,7 +51,7 @@ is_ca_lost() {
   if [ "$key" ] || [ -z "$INSTANCES" ]; then return 1; fi
   key=$(read_first_ca) || exit
   if [ "$key" ]; then return 1; fi
-  if grep -qsx authority launched-in; then return 0; fi
+  if has_recorded_ca; then return 0; fi
   for instance in $(instances id state=running); do
     had_ca=$(call_node "$instance" has_ca) || unreachable="$unreachable $instance"
     if [ "$had_ca" ]; then return 0; fi
@@ -292,7 +292,7 @@ edit_ca() {
 # Prints the CA that a single node keeps on its data volume, or nothing once it is in Parameter Store.
 read_first_ca() {
   local instance
-  if [ -z "$STAGE_GROWS" ] || grep -qsx authority launched-in; then return; fi
+  if [ -z "$STAGE_GROWS" ] || has_recorded_ca; then return; fi
   instance=$(instances launched,id state=running | sort | first)
   [ "$instance" ] || fail "no broker is running, so its CA cannot be copied."
   call_node "${instance#* }" print_own_ca || fail "could not read the CA from ${instance#* }."
