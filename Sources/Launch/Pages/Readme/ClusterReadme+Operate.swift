@@ -16,7 +16,7 @@ extension ClusterReadme {
           + "Add `backup: {days: 7}` to the profile; see \(Procedure.backup.citation)." : nil,
       cluster.isSecured
         ? nil
-        : "**No passwords:** anyone who can reach the cluster's ports has full access. Add `security: {}` to the profile before the launch. Afterwards, see \(Procedure.securing.citation).",
+        : "**No passwords:** anyone who can reach the cluster's ports has full access. Add `security: {}` to the profile before the launch. If the cluster already runs, see \(Procedure.securing.citation).",
     ]
     return lines.compactMap { $0.map { "- \($0)" } }.joined(separator: "\n")
   }

@@ -92,7 +92,8 @@ extension ClusterReadme {
     case .tags:
       let broker = isSingle(cluster) ? "`\(cluster.nodes[0].id)`" : "the broker id"
       var tags = Tag.identity(of: cluster).map { describe([$0]) }
-      if !cluster.hasVolumeIdentity { tags.append("`\(Tag.brokerKey)` = \(broker)") }
+      // The policy of a launch template for one broker requires this tag.
+      if cluster.nodeGroups[0].nodes.count == 1 { tags.append("`\(Tag.brokerKey)` = \(broker)") }
       return [
         // A root volume with the broker id tag would look like a data volume to a node that claims one.
         (cluster.claimsVolumes ? "Tags of instances" : "Tags of instances and volumes", formattedList(tags)),

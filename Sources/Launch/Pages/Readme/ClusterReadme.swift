@@ -45,8 +45,9 @@ package enum ClusterReadme {
 
       \(launch(PasteSteps(cluster: cluster, directory: directory, encodings: encodings)))
       """
+    let exception: String = cluster.needsSessionPolicy ? ", except to create the login role in the first `prepare`" : ""
     let script: String =
-      "`iam/operator.json` has the permissions that `cluster.sh` needs. \(reach(of: policy, in: cluster))"
+      "`iam/operator.json` has the permissions that `cluster.sh` needs\(exception). \(reach(of: policy, in: cluster))"
     let sections: [(title: String, paragraphs: [String])] = [
       ("Connect", [connect(cluster)]),
       ("Companion services", [userInterface(of: cluster), cluster.isSecured ? "" : examples(cluster)]),
