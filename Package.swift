@@ -140,7 +140,7 @@ let package = Package(
     .testTarget(
       name: "OperationsTests",
       dependencies: rendering + ["kafka-cloud-init", "TestSupport"],
-      exclude: ["check_scripts.py", "stop.sh", "tunnel.sh"]
+      exclude: ["check_scripts.py", "evidence.sh", "shared-account.sh", "stop.sh", "tunnel.sh"]
     ),
     .testTarget(
       name: "PagesTests",

@@ -40,7 +40,7 @@ import Testing
     let outcome = try run(
       """
       CLUSTER=shop AUTHORITY_PARAMETER=/ca
-      . '\(Self.commands)/Security/ca-parameter.sh'
+      for part in removal parameter; do . '\(Self.commands)'/Security/ca-$part.sh; done
       review_plan
       create_ca
       """
@@ -52,7 +52,7 @@ import Testing
     let outcome = try run(
       """
       CLUSTER=shop AUTHORITY_PARAMETER=/ca
-      . '\(Self.commands)/Security/ca-parameter.sh'
+      for part in removal parameter; do . '\(Self.commands)'/Security/ca-$part.sh; done
       take_lock() { :; }; check_ca_parameter() { :; }; aws() { return 254; }; plan_question() { echo "$1"; }
       run_authority
       """
@@ -67,7 +67,7 @@ import Testing
     let outcome = try run(
       """
       CLUSTER=shop AUTHORITY_PARAMETER=/ca AUTHORITY_KEY=\(key)
-      . '\(Self.commands)/Security/ca-parameter.sh'
+      for part in removal parameter; do . '\(Self.commands)'/Security/ca-$part.sh; done
       aws() { echo key-of-orders None; }; or_empty() { echo Authority of the Kafka cluster orders; }
       check_ca_owner
       """
@@ -78,8 +78,9 @@ import Testing
   @Test func `a CA that is listed late is created only once`() throws {
     let outcome = try run(
       """
-      CLUSTER=shop AUTHORITY_PARAMETER=/ca AUTHORITY_KEY=alias/own
-      . '\(Self.commands)/Security/ca-parameter.sh'
+      CLUSTER=shop AUTHORITY_PARAMETER=/ca AUTHORITY_KEY=alias/own ROLE_POLICIES=
+      for part in removal parameter; do . '\(Self.commands)'/Security/ca-$part.sh; done
+      record_resource() { :; }; retrying() { "${@:2}"; }
       remember() { :; }; read_first_ca() { echo CA; }; aws() { cat >> calls; }
       touch key
       current_ca_key() { cat key; }; sleep() { echo alias/own > key; }

@@ -25,6 +25,7 @@ import Testing
         "\(arguments): \(outcome.errors)"
       )
     }
+    #expect(try scratch.shell("output/kraft-dev/cluster.sh destroy").errors.contains("Did you mean delete?"))
     let bare = try scratch.shell(
       """
       mkdir bin

@@ -15,6 +15,8 @@ import Testing
       INSTANCES='' DATA_VOLUMES=''
       first() { sed -n 1p; }
       log_once() { echo "$*" >> said; }
+      may_have_run() { [ "$INSTANCES$DATA_VOLUMES" ]; }
+      history_has() { grep -qsxF "$1" launched-in; }
       remember() { echo "$1" >> launched-in; }
       STACK=kafka-a IMAGES='Image \(Self.path) address' state='UPDATE_COMPLETE \(parameters)'
       aws() { if [ "$1" = ssm ]; then echo ami-newest; else echo ami-current; fi; }

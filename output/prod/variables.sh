@@ -88,6 +88,15 @@ set_record() {
     "Changes=[{Action=$1,ResourceRecordSet={Name=$2,Type=A,TTL=$3,ResourceRecords=[{Value=$4}]}}]"
 }
 
+# The AWS CLI does not fetch the further pages of this call.
+find_zone() {
+  local zone token
+  look_up route53 list-hosted-zones-by-vpc --vpc-id "$VPC" --vpc-region "$AWS_REGION" "$@" \
+    --query "[HostedZoneSummaries[?Name=='$ZONE_NAME.'] | [0].HostedZoneId, NextToken]" || return
+  read -r zone token <<< "$FOUND"
+  if [ "$zone" != None ]; then echo "$zone"; elif [ "${token:-None}" != None ]; then find_zone --next-token "$token"; fi
+}
+
 # GROUP, VPC and ZONE stay empty until their resources exist. A security group from version 0.8 lacks the cluster's id.
 [ "$GROUP" ] || GROUP=$(aws ec2 describe-security-groups --filters "Name=tag:kafka-cluster,Values=$CLUSTER" "Name=group-name,Values=kafka-$CLUSTER" \
   --query "(SecurityGroups[?$OWNED] || SecurityGroups[?$WITHOUT_ID])[].GroupId" --output text)
@@ -95,6 +104,5 @@ if [[ -z $VPC && -n $GROUP ]]; then
   VPC=$(aws ec2 describe-security-groups --group-ids "$GROUP" --query 'SecurityGroups[].VpcId' --output text)
 fi
 if [[ -n $VPC && -n $ZONE_NAME ]]; then
-  ZONE=$(aws route53 list-hosted-zones-by-vpc --vpc-id "$VPC" --vpc-region "$AWS_REGION" --output text \
-    --query "HostedZoneSummaries[?Name=='$ZONE_NAME.'].HostedZoneId")
+  ZONE=$(find_zone)
 fi

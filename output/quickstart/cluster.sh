@@ -15,6 +15,7 @@
 #   checks.sh            Checks that instances can be terminated and launched.
 #   set-aside.sh         Sets data volumes aside, and takes snapshots.
 #   classification.sh    Decides whose the cluster is, and whether it has run.
+#   preconditions.sh     Checks what each command needs of the cluster.
 #   neighbors.sh         Protects other clusters whose ID or host names a copied profile has kept.
 #   requirements.sh      Records which settings the data requires.
 #   running-state.sh     Refuses files that do not fit the running cluster.
@@ -26,7 +27,7 @@
 #   before-launch.sh     Checks the account's quotas, network and keys before a launch.
 #   public-addresses.sh  Checks that a public listener gets its addresses.
 #   vpc.sh               Looks up the VPC, its subnets and its CIDR blocks.
-#   untagged.sh          Finds a cluster that was launched without its tags.
+#   untagged.sh          Finds the cluster's instances that lack its tags.
 #   deployment.sh        Plans, applies and verifies a deployment, with any delivery method.
 #   aws-cli.sh           Deploys by creating and deleting each resource with the AWS CLI.
 #   launch-templates.sh  Creates and updates the launch templates.
@@ -35,12 +36,16 @@
 #   volumes.sh           Creates and enlarges the data volumes.
 #   groups.sh            Creates and deletes the Auto Scaling groups.
 #   pasted-group.sh      Manages the one Auto Scaling group of a pasted cluster.
-#   hosted-zone.sh       Creates or associates the hosted zone of a pasted cluster, and deletes it or the cluster's DNS records there.
+#   hosted-zone.sh       Creates or associates the hosted zone of a pasted cluster, and reserves its host names.
 #   instances.sh         Launches the instances that no Auto Scaling group launches.
+#   dns-removal.sh       Deletes a pasted cluster's DNS records, hosted zones and associations.
+#   kept-settings.sh     Keeps the security groups and the instance profile that were added to a launch template by hand.
 #   backup-policy.sh     Creates and deletes the backup policy.
 #   prepare.sh           The command `prepare`.
+#   paste.sh             Checks what was entered in the EC2 console.
 #   backup-tags.sh       Finds the backup policy, and tags the data volumes for it.
 #   bundle.sh            Stores and deletes the bundle.
+#   zones.sh             Finds and creates the hosted zone of the host names.
 #   dns.sh               Writes the brokers' DNS records.
 #   alarm-stack.sh       Creates and deletes the stack that holds the alarms of a pasted cluster.
 #   health.sh            Waits for a healthy cluster, and reports boot errors.
@@ -60,6 +65,7 @@
 #   roll.sh              The command `roll`.
 #   move.sh              The command `move`.
 #   delete.sh            The command `delete`.
+#   ca-removal.sh        Finds and deletes the CA and its KMS key, even if the profile no longer has them.
 #   no-ca-parameter.sh   Stands in for ca-parameter.sh, for a cluster without a CA in Parameter Store.
 #   no-topic-changes.sh  The command `topics`, for a profile without topics.
 #   replicas.sh          Changes replication factors.
@@ -420,7 +426,7 @@ aws() {
 # Whether an AWS call changes no resource. The commands that a plan sends to a node only read.
 is_planning_call() {
   [[ $2 =~ ^((describe|get|list|head)-.*|wait|send-command|send-ssh-public-key|delete-change-set)$ ]] ||
-    [[ " $* " = *' --dry-run '* || " $* " = *' --no-execute-changeset '* ]]
+    [[ " $* " = *' --dry-run '* || " $* " = *' --no-execute-changeset '* || " $* " = *' --generate-cli-skeleton '* ]]
 }
 
 # or_empty PATTERN COMMAND...: prints the output, or nothing if the error matches PATTERN. Any other error is fatal.
@@ -431,10 +437,28 @@ or_empty() {
 }
 ignore_error() { or_empty "$@" > /dev/null; }
 
-# retrying PATTERN COMMAND...: repeats the command for about two minutes while its error matches PATTERN.
+DENIED='AccessDenied|UnauthorizedOperation'
+
+# or_skip CHECK COMMAND...: like or_empty, for a read that the operator's policy may deny.
+or_skip() {
+  local error
+  { error=$("${@:2}" 2>&1 >&3 3>&-) && return; } 3>&1
+  [[ $error =~ $DENIED ]] || fail "$(grep . <<< "${error#cluster.sh: }")"
+  log_once "Note: skipped the check for $1, because AWS denied a request."
+}
+
+# or_leave_to_administrator AWS_COMMAND COMMAND...: if the operator's policy denies COMMAND, prints AWS_COMMAND, and continues.
+or_leave_to_administrator() {
+  local error
+  if error=$("${@:2}" 2>&1 > /dev/null); then return; fi
+  [[ $error =~ $DENIED ]] || fail "$(grep . <<< "${error#cluster.sh: }")"
+  log "Warning: AWS refused a step of the plan (${BASH_REMATCH[0]}). To finish it, an administrator must run: $1"
+}
+
+# retrying PATTERN COMMAND...: repeats the command while its error matches PATTERN, for about `retry_minutes` (default: 2).
 retrying() {
-  local error status
-  for _ in {1..24}; do
+  local error status try
+  for ((try = 0; try < ${retry_minutes:-2} * 12; try++)); do
     status=0
     { error=$("${@:2}" 2>&1 >&3 3>&-) || status=$?; } 3>&1
     [[ $status != 0 && $error =~ $1 ]] || break
@@ -608,6 +632,13 @@ flatten() {
       key = substr(text, 1, RLENGTH); sub(/: ?$/, "", key); text = substr(text, RLENGTH + 1)
       paths[depth + 1] = paths[depth] (depth ? "." : "") key (text ~ /^[|>]/ ? "|" : ""); indents[++depth] = indent
     }
+    # A tag is shown as KEY=VALUE. Its two members come in either order.
+    if (paths[depth] ~ /Tags[.](Key|Value)$/) {
+      tag[key] = text
+      if (!("Key" in tag && "Value" in tag)) next
+      print paths[depth - 1] "\t" tag["Key"] "=" tag["Value"]; split("", tag)
+      next
+    }
     if (text !~ /^([][{}]*|null)$/) print paths[depth] "\t" text
   }'
 }
@@ -756,6 +787,12 @@ delete_hosted_zone() {
   aws route53 delete-hosted-zone --id "$1" > /dev/null
 }
 
+# disassociate_zone ZONE VPC
+disassociate_zone() {
+  require_planned disassociate "$1/$2"
+  aws route53 disassociate-vpc-from-hosted-zone --hosted-zone-id "$1" --vpc "VPCRegion=$REGION,VPCId=$2" > /dev/null
+}
+
 delete_launch_template() {
   require_planned delete "$1"
   aws ec2 delete-launch-template --launch-template-name "$1"
@@ -787,12 +824,16 @@ delete_instance_profile() {
 
 # delete_role ROLE INLINE_POLICY
 delete_role() {
-  local attached arn
+  local attached arn policy
   require_planned delete "$1"
   attached=$(or_empty NoSuchEntity aws iam list-attached-role-policies --role-name "$1" --query 'AttachedPolicies[].[PolicyArn]') || exit
   for arn in $attached; do ignore_error NoSuchEntity aws iam detach-role-policy --role-name "$1" --policy-arn "$arn"; done
-  ignore_error NoSuchEntity aws iam delete-role-policy --role-name "$1" --policy-name "$2"
-  ignore_error NoSuchEntity aws iam delete-role --role-name "$1"
+  for policy in $(planned_ids delete "$1/") "$2"; do
+    ignore_error NoSuchEntity aws iam delete-role-policy --role-name "$1" --policy-name "${policy#*/}"
+  done
+  # The plan may have been unable to list the role's policies.
+  DENIED=DeleteConflict or_leave_to_administrator "aws iam delete-role --region $REGION --role-name $1 (after removing its policies)" \
+    ignore_error NoSuchEntity aws iam delete-role --role-name "$1"
 }
 
 # create_stack OPTION...: `deploy` would update a stack that exists, so look for one again.
@@ -830,8 +871,7 @@ create_alarm_stack() {
 
 delete_alarm_stack() {
   require_planned delete "$ALARM_STACK"
-  aws cloudformation delete-stack --stack-name "$ALARM_STACK"
-  aws cloudformation wait stack-delete-complete --stack-name "$ALARM_STACK"
+  aws cloudformation delete-stack --stack-name "$ALARM_STACK" && aws cloudformation wait stack-delete-complete --stack-name "$ALARM_STACK"
 }
 
 # delete_dns_records ZONE: keeps the zone's own NS and SOA records, and the stack's wildcard record, which the stack deletes itself. Route 53
@@ -900,11 +940,24 @@ tag_cluster_id() {
   fi
 }
 
+# Explains why the resources of a prepared cluster look like another cluster's.
+advise_on_cluster_id() {
+  local prepared
+  has_only_prepared_here || return 0
+  prepared=$(saved_history | sed -n 's/^id //p' | tail -n 1)
+  if [ "${prepared:-$CLUSTER_ID}" != "$CLUSTER_ID" ]; then
+    log "This directory has prepared a cluster with the ID $prepared. To use or delete its resources, restore that cluster_id, and render again."
+  elif [ "$FOREIGN_INSTANCES" ]; then
+    log "If these instances are yours, they lack the cluster's ID: $(xargs <<< "$FOREIGN_INSTANCES")"
+    print_tagging_advice "BROKER INSTANCE VOLUME"
+  fi
+}
+
 # ==> history.sh <==
 # Records the cluster's history in the output directory.
 # The file launched-in ends a draft. So until an instance has run, `prepare` keeps the history in prepared-in.
 history_file() {
-  if [[ $name =~ ^(prepare|delete)$ && ! -e launched-in ]] && ! is_launched; then echo prepared-in; else echo launched-in; fi
+  if [ ! -e launched-in ] && command_has draft=kept && ! is_launched; then echo prepared-in; else echo launched-in; fi
 }
 
 # remember LINE: adds LINE to the history. While a command is still planning, the line waits for the plan's approval.
@@ -912,8 +965,12 @@ remember() {
   local line file
   is_approved || { echo "$1" >> "$scratch/plan/history" && return; }
   file=$(history_file)
-  if [[ -e prepared-in && ! -e $file ]]; then mv prepared-in "$file"; fi
-  for line in "$ACCOUNT $REGION" "$1"; do grep -qsx "$line" "$file" || echo "$line" >> "$file"; done
+  if [[ -e prepared-in && $file = launched-in ]]; then
+    saved_history | awk '!seen[$0]++' > launched-in.new
+    mv launched-in.new launched-in
+    rm prepared-in
+  fi
+  for line in "$ACCOUNT $REGION" "$1"; do grep -qsxF -e "$line" "$file" || echo "$line" >> "$file"; done
 }
 
 remember_identity() {
@@ -921,13 +978,45 @@ remember_identity() {
   if [ "$CLUSTER_ID" ]; then remember "id $CLUSTER_ID"; fi
 }
 
+saved_history() { cat launched-in prepared-in 2> /dev/null || true; }
+
 # Prints the cluster's history, including the lines that wait for the plan's approval.
-print_history() { cat launched-in prepared-in "$scratch/plan/history" 2> /dev/null || true; }
+print_history() { saved_history && cat "$scratch/plan/history"; }
+history_has() { print_history | grep -xF -e "$1" > /dev/null; }
+# has_recorded LINE: unlike history_has, it ignores the plan, and a cluster that is only prepared.
+has_recorded() { grep -qsxF -e "$1" launched-in; }
 
 forget_lines() {
-  if [ ! -e launched-in ]; then return; fi
-  sed "/$1/d" launched-in > launched-in.new
-  mv launched-in.new launched-in
+  local file
+  for file in launched-in prepared-in; do
+    if [ ! -e $file ]; then continue; fi
+    sed "/$1/d" $file > $file.new
+    mv $file.new $file
+  done
+}
+
+# record_resource KIND ID [ZONE]: the line has the cluster's name, so that a copy of this directory under another name owns nothing.
+record_resource() { remember "resource $CLUSTER $*"; }
+forget_resources() { forget_lines "^resource $CLUSTER $1 "; }
+recorded_resources() { print_history | select_rows 'line cluster kind id zone' "$@" line=resource "cluster=$CLUSTER" | awk '!seen[$0]++'; }
+# recorded KIND [CONDITION...]: prints the IDs.
+recorded() { recorded_resources id "kind=$1" "${@:2}"; }
+
+# Keeps only what the next cluster of this name must know: which CA is kept, and which snapshots and volumes are no sign of lost data.
+end_history() {
+  local remnants id kept="^resource $CLUSTER remnant " file=prepared-in
+  remnants=$(stray_volumes && or_skip snapshots newest_backup)
+  for id in $remnants; do record_resource remnant "$id"; done
+  if [ "$AUTHORITY_PARAMETER$(recorded 'key parameter')" ] && ! has_option --no-snapshot; then
+    log "The CA and its KMS key are kept, because a restore needs them. To delete them, run: $self delete --and-data --no-snapshot"
+    kept+="|^(stage|clients|resource $CLUSTER (key|parameter)) " file=$(history_file)
+  elif [ -z "$(recorded remnant)" ]; then
+    rm -f launched-in prepared-in
+    return
+  fi
+  { echo "$ACCOUNT $REGION" && echo "resource $CLUSTER history complete" && saved_history | sed -nE "/$kept/p"; } > "$file.new"
+  rm -f launched-in prepared-in
+  mv "$file.new" "$file"
 }
 
 # ==> resources.sh <==
@@ -940,6 +1029,7 @@ INSTANCE_COLUMNS='broker id state address type group zone cluster_id launched im
 SNAPSHOT_COLUMNS='broker id started size volume state backup cluster_id final requires stage'
 volumes() { select_rows "$VOLUME_COLUMNS" "$@" <<< "$DATA_VOLUMES"; }
 restore_volumes() { select_rows "$VOLUME_COLUMNS" "$@" <<< "$RESTORE_VOLUMES"; }
+all_volumes() { volumes "$1" && restore_volumes "$1" "id!=$(volumes id)"; }
 instances() { select_rows "$INSTANCE_COLUMNS" "$@" <<< "$INSTANCES"; }
 snapshots() { select_rows "$SNAPSHOT_COLUMNS" "$@" <<< "$SNAPSHOTS"; }
 missing_brokers() { nodes broker "broker!=$(instances broker)" | xargs; }
@@ -1097,7 +1187,7 @@ check_zones() {
     if [ -z "$CLAIMS$(node "$broker" subnet)" ]; then continue; fi
     if [ "${expected:-$zone}" = "$zone" ]; then continue; fi
     advice="see docs/recover.md to move the broker with $self relocate or $self restore"
-    is_launched || advice="if the cluster has never run, start over with $self delete --and-data"
+    may_have_run || advice="if the cluster has never run, start over with $self delete --and-data"
     fail "broker $broker is in $expected, but its data volume $volume is in $zone. Restore the previous zone in the profile, or $advice."
   done <<< "$1"
 }
@@ -1141,6 +1231,12 @@ plan_rebalancing() {
 
 # describe_group GROUP QUERY: prints nothing if the Auto Scaling group does not exist.
 describe_group() { aws autoscaling describe-auto-scaling-groups --auto-scaling-group-names "$1" --query "AutoScalingGroups[].$2"; }
+
+# tagged_groups FIELD: queries the Auto Scaling groups that have the cluster's tags, and are not being deleted.
+tagged_groups() {
+  or_skip 'Auto Scaling groups' aws autoscaling describe-auto-scaling-groups --query "AutoScalingGroups[?!Status &&
+    Tags[?Key=='kafka-cluster' && Value=='$CLUSTER'] && !(Tags[?Key=='kafka-cluster-id' && Value!='$CLUSTER_ID'])].[$1]"
+}
 
 # check_can_terminate INSTANCES: fails if any has termination protection. Otherwise EC2 would terminate only some of them (EC2 API
 # reference, TerminateInstances).
@@ -1279,93 +1375,174 @@ now() { date -u +%Y-%m-%dT%H:%M:%S; }
 
 # ==> classification.sh <==
 # Decides whose the cluster is, and whether it has run.
+# The answers do not depend on the command; preconditions.sh has what each command needs. In doubt, a cluster has run, and a resource is
+# somebody else's.
+#
+# cluster_state  launched  the history or AWS shows that an instance has run
+#                doubtful  an instance may have run, so a missing volume or CA may be lost
+#                prepared  resources exist, but nothing suggests that an instance has run
+#                new       neither the history nor AWS has anything of this cluster
+# ownership      own       the cluster's ID or the history proves it, or there is no data volume and no instance
+#                found     there is none, and no ID, but another directory had prepared a cluster of this name in this VPC before
+#                pasted    this directory has prepared the cluster, and the instances have its user-data or its security group
+#                similar   the instances or volumes have this directory's user-data or host names
+#                unused    only the name matches, but no instance is known to have run
+#                unknown   only the name matches
+cluster_state='' ownership=''
+
+classify_cluster() {
+  classify_state
+  classify_ownership
+  remember_classification
+}
+
+is_launched() { [ "$cluster_state" = launched ]; }
+may_have_run() { [[ $cluster_state = launched || $cluster_state = doubtful ]]; }
+is_new_cluster() { [ "$cluster_state" = new ]; }
 has_volumes_or_instances() { [ "$DATA_VOLUMES$INSTANCES" ]; }
+
+has_history() { [ "$(saved_history)" ]; }
 has_deployed_from_here() { [ -e launched-in ]; }
-has_only_prepared_here() { [ -e prepared-in ]; }
+has_only_prepared_here() { [[ -e prepared-in && ! -e launched-in ]]; }
 has_recorded_launch() { grep -qs ^up launched-in; }
-has_recorded_ca() { grep -qsx authority launched-in; }
-launched_brokers() { print_history | grep ^up; }
+# Whether the history lists all that the script has created. That of version 0.10 does not, nor one that began after the cluster.
+has_complete_history() { [ "$(recorded history id=complete)" ]; }
+was_prepared_elsewhere() { [ "$(recorded history id=found)" ]; }
+was_launched_without_id() { [ "$WITHOUT_ID" ] && has_recorded_launch && ! grep -q ^id launched-in; }
 
-# The line "up BROKERS" tells a broker whose volume is lost from a new one.
-is_launched() { print_history | grep ^up > /dev/null; }
+# The lines "up BROKERS" and "maybe-up BROKERS" tell a broker whose volume is lost from a new one.
+launched_brokers() { nodes broker "broker=$(print_history | grep '^up ')"; }
+doubtful_brokers() { nodes broker "broker=$(print_history | grep '^maybe-up ')"; }
+present_brokers() { nodes broker "broker=$(volumes broker) $(instances broker)" | xargs; }
+brokers_without_volume() { nodes broker "broker!=$(volumes broker)" | xargs; }
 
-# Adds that line for a cluster that was launched without this directory, or from pasted user-data.
-recognize_launch() {
-  if is_launched || [ -z "$DATA_VOLUMES$INSTANCES" ]; then return; fi
-  if [ "$(volumes id requires!=None)" ]; then
-    # Only a launched cluster gets that tag.
-    remember "up $BROKERS"
-  elif [[ $name != prepare && ! -e prepared-in ]]; then
-    [ -e launched-in ] || remember "up $BROKERS"
-  elif [ -z "$CLAIMS" ]; then
-    # The user launches one instance after the other, and each creates its volume.
-    remember "up $(present_brokers)"
-  elif has_run; then
-    remember "up $BROKERS"
+classify_state() {
+  if has_recorded_launch || has_used_resources; then
+    cluster_state=launched
+  elif has_traces_of_launch; then
+    cluster_state=doubtful
+  elif has_history || has_security_group; then
+    cluster_state=prepared
+  else
+    cluster_state=new
   fi
 }
 
-present_brokers() { nodes broker "broker=$(volumes broker) $(instances broker)" | xargs; }
-
-# Whether AWS shows that an instance may have used the data volumes. It lists a terminated one for about an hour (EC2 API reference,
-# DescribeInstances), but the DNS records show it for longer.
-has_run() {
-  local launches
-  if [ "$INSTANCES$TERMINATING$RESTORE_VOLUMES$(volumes id instance!=None)" ]; then return; fi
-  launches=$(aws ec2 describe-instances --filters "Name=tag:kafka-cluster,Values=$CLUSTER" --query 'Reservations[].Instances[].[LaunchTime]') || exit
-  [[ ! $(sort <<< "$launches" | tail -n 1) < $(volumes created | sort | first) ]] || has_written_dns_record
+has_used_resources() {
+  if [ "$INSTANCES$RESTORE_VOLUMES" ]; then return; fi
+  [ "$DATA_VOLUMES" ] || return
+  # Unless nodes claim their volumes, only an instance creates one.
+  if [[ -z $CLAIMS || $TERMINATING$(volumes id instance!=None) ]] || has_launch_tag; then return; fi
+  has_terminated_instance || has_written_dns_record is_own_zone
 }
 
-# A node overwrites its placeholder. In the cluster's own zone it deletes that DNS record when it is terminated, and only the wildcard stays.
+has_launch_tag() { [ "$(volumes id requires!=None)" ]; }
+
+has_traces_of_launch() {
+  if [ "$(doubtful_brokers)$(stray_volumes)" ]; then return; fi
+  if [ "$DATA_VOLUMES" ] && ! has_history; then return; fi
+  if has_snapshot || has_untagged_volume || has_tagged_group; then return; fi
+  # Another cluster can write to a shared hosted zone, so its DNS records count only where data may be lost.
+  [[ $DATA_VOLUMES$(recorded volume) && $(brokers_without_volume) ]] && has_written_dns_record true
+}
+
+# EC2 lists a terminated instance for about an hour (its API reference, DescribeInstances).
+has_terminated_instance() {
+  local launches
+  launches=$(aws ec2 describe-instances --filters "Name=tag:kafka-cluster,Values=$CLUSTER" --query 'Reservations[].Instances[].[LaunchTime]') || exit
+  [[ ! $(sort <<< "$launches" | tail -n 1) < $(volumes created | sort | first) ]]
+}
+
+# has_written_dns_record ZONE_CONDITION: a node overwrites its placeholder. In the cluster's own zone it deletes that DNS record when it is
+# terminated, and only the wildcard stays.
 has_written_dns_record() {
-  local dns_zone=$HOSTED_ZONE dns_vpc rows
-  if [ "$PRIVATE_ZONE" ]; then load_private_zone; fi
-  rows=${dns_zone:+$(address_records "$dns_zone")} || exit
+  local dns_zone rows
+  [[ $PRIVATE_ZONE$HOSTED_ZONE && -z $TRACKS_RESOURCES ]] || return
+  load_hosted_zone
+  [ "$zone_name" ] && "$1" || return
+  rows=$(address_records "$dns_zone") || exit
   if [ "$(select_rows 'host ttl address' host "host=$(host_names)" "address!=$PLACEHOLDER_ADDRESS" <<< "$rows")" ]; then return; fi
   [ "$(select_rows 'host ttl address' host "address=$PLACEHOLDER_ADDRESS" <<< "$rows")" = "*.$PRIVATE_ZONE" ]
 }
 
-# Loads the AWS resources before a command changes them, and verifies that they belong to this cluster.
-load_cluster() {
-  load_resources
-  # If cluster_id was added to the profile after the launch, adopt the resources that have no ID tag yet.
-  if [[ $name = launch || $name = roll ]] && [ "$WITHOUT_ID" ] && grep -qs ^up launched-in && ! grep -q ^id launched-in; then
-    add_cluster_id
-  fi
-  if [[ $FOREIGN_INSTANCES && -e prepared-in ]]; then
-    log "If these instances are yours, they lack the cluster's ID: $(xargs <<< "$FOREIGN_INSTANCES")"
-    print_tagging_advice
-  fi
-  [ -z "$FOREIGN_INSTANCES" ] || fail "another cluster named $CLUSTER is running in this region. Choose a different name."
-  if [[ $name != restore && $name != delete ]]; then check_no_pending_restore; fi
-  if [[ $name != stop && $name != start && $name != delete ]]; then check_not_stopped; fi
-  # Somebody else may have launched a cluster of this name since `prepare`.
-  if [[ $DATA_VOLUMES$INSTANCES && ! -e launched-in && (! -e prepared-in || $INSTANCES && $name != prepare) ]]; then
-    if [ -z "$CLUSTER_ID" ] || has_other_hosts; then confirm_ownership; fi
-  fi
-  recognize_launch
-  # The other commands deploy nothing, or replace all data.
-  if [[ ! $name =~ ^(stop|start|delete|restore)$ ]]; then check_running_state; fi
-  # Pasted user-data may run in a VPC that the profile does not name.
-  if [ -z "$VPC$(nodes subnet subnet!=-)" ]; then VPC=$(instances vpc vpc!=None | first); fi
+# Prints the cluster's volumes that belong to no broker, except those that were left when its data was deleted.
+stray_volumes() { select_rows "$VOLUME_COLUMNS" id "cluster_id=$OWN_IDS" "id!=$(all_volumes id) $(recorded remnant)" <<< "$listed_volumes"; }
+
+# Whether a prepared volume still exists, but has lost the tags by which it is found.
+has_untagged_volume() {
+  local ids
+  ids=$(recorded volume "id!=$(volumes id)" | paste -sd , -)
+  ids=${ids:+$(aws ec2 describe-volumes --filters "Name=volume-id,Values=$ids" --query "Volumes[?State != 'deleting'].[VolumeId]")} || exit
+  [ "$ids" ]
 }
 
-# Without a terminal, the user-data or the host names must show that the cluster is ours.
-# That is not enough for --yes, or to delete or restore it.
-confirm_ownership() {
-  log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
-  if is_dry_run; then return; fi
-  if [ -t 0 ] && ! has_option --yes; then
-    plan_question "Is it your cluster?" none
-  elif has_option --yes || [[ $name = delete || $name = restore ]] || ! { runs_own_user_data || has_own_hosts; }; then
-    fail "cannot verify that the cluster is yours. If it is, run: printf '$ACCOUNT $REGION\\nup $BROKERS\\n' > ${self%/*}/launched-in"
+# Prints the cluster's newest snapshot, unless that is a final one, with which the data was deleted on purpose.
+newest_backup() {
+  load_snapshots
+  snapshots started,id,final,stage | sort | tail -n 1 | awk '$3 == "None" || $4 != "None" {print $2}'
+}
+
+# The backup policy also takes snapshots of volumes that are only prepared. So a snapshot is no proof.
+has_snapshot() {
+  local snapshot
+  snapshot=$(or_skip snapshots newest_backup) || exit
+  [[ $snapshot && -z $(recorded remnant "id=$snapshot") ]]
+}
+
+has_tagged_group() {
+  local groups
+  [[ $CLAIMS && -z $TRACKS_RESOURCES ]] || return
+  groups=$(tagged_groups AutoScalingGroupName) || exit
+  [ "$groups" ]
+}
+
+has_security_group() {
+  local vpc rows
+  [ "$RULES" ] || return
+  vpc=$(or_empty 'no default VPC' find_vpc) || exit
+  [ "$vpc" ] || return
+  rows=$(aws ec2 describe-security-groups --filters "Name=group-name,Values=kafka-$CLUSTER" "Name=vpc-id,Values=$vpc" \
+    --query "SecurityGroups[].[$(tag_query kafka-cluster-id)]") || exit
+  [ "$(select_rows id all "id=$OWN_IDS None" <<< "$rows")" ]
+}
+
+classify_ownership() {
+  if has_deployed_from_here; then
+    ownership=own
+  elif [ -z "$DATA_VOLUMES$RESTORE_VOLUMES$INSTANCES" ]; then
+    if was_prepared_elsewhere; then ownership=found; else ownership=own; fi
+  elif has_other_hosts; then
+    ownership=unknown
+  elif [ "$CLUSTER_ID" ] || has_prepared_volumes; then
+    ownership=own
+  elif runs_outside_prepared_vpc; then
+    ownership=unknown
+  elif [ "$INSTANCES" ] && has_only_prepared_here && ! was_prepared_elsewhere && { has_prepared_security_group || is_similar; }; then
+    ownership=pasted
+  elif is_similar; then
+    ownership=similar
+  elif ! is_launched; then
+    ownership=unused
+  else
+    ownership=unknown
   fi
 }
 
-# Whether an instance has user-data that was rendered into this directory. A first deployment needs its CA before it has instances.
+# A volume's ID is not recorded after an interruption, or by version 0.10. The volumes must then be unused, and have the host names.
+has_prepared_volumes() {
+  if [[ $(all_volumes id) && -z $(all_volumes id | select_rows id all "id!=$(recorded volume)") ]]; then return; fi
+  [ "$cluster_state" = prepared ] && ! was_prepared_elsewhere && has_own_hosts
+}
+
+has_prepared_security_group() { [ "$(instances security_groups | tr , '\n' | select_rows id all "id=$(recorded security-group)")" ]; }
+runs_outside_prepared_vpc() { [[ $INSTANCES && $(recorded vpc) && -z $(instances id "vpc=${VPC:-$(recorded vpc)}") ]]; }
+
+# Everybody who tries a shipped profile has the same host names.
+is_similar() { runs_own_user_data || { [ -z "$SHIPPED_NAME" ] && has_own_hosts; }; }
+
+# Whether an instance has user-data that was rendered into this directory.
 runs_own_user_data() {
   local instance file hash known=$EARLIER_USER_DATA
-  if [[ $name =~ ^(authority|prepare)$ && -z $INSTANCES$(volumes id requires!=None) ]]; then return; fi
   for file in broker*/user-data.yaml; do known+=" $(hash_user_data < "$file")"; done
   for instance in $(instances id); do
     hash=$(user_data "$instance" | hash_user_data) || exit
@@ -1374,11 +1551,11 @@ runs_own_user_data() {
   return 1
 }
 
-# Whether each broker has the profile's host name and zone. Everybody who tries a shipped profile has the same ones.
+# Whether each broker has the profile's host name and zone.
 has_own_hosts() {
   local table=instances broker id zone host text
   if [ -z "$(instances id broker!=None)" ]; then table=volumes; fi
-  [[ -z $SHIPPED_NAME && $($table id broker!=None) ]] || return
+  [ "$($table id broker!=None)" ] || return
   while read -r -u 3 broker id zone; do
     host=$(node "$broker" host)
     [[ $host && $(nodes broker "broker=$broker" "zone=$zone -") ]] || return
@@ -1387,7 +1564,7 @@ has_own_hosts() {
     else
       text=$(aws ec2 describe-volumes --volume-ids "$id" --query "Volumes[].[$(tag_query Name)]") || exit
     fi
-    tr -cs 'A-Za-z0-9.-' '\n' <<< "$text" | grep -xF -e "$host" > /dev/null || return
+    mentions_any "$host" <<< "$text" || return
   done 3<<< "$($table broker,id,zone broker!=None)"
 }
 
@@ -1396,14 +1573,192 @@ has_other_hosts() {
   local data
   [ "$INSTANCES" ] || return
   data=$(user_data "$(instances id | first)" | decode_files) || exit
-  is_own_user_data <<< "$data" && ! tr -cs 'A-Za-z0-9.-' '\n' <<< "$data" | grep -xF -e "$(nodes host)" > /dev/null && ! runs_own_user_data
+  is_own_user_data <<< "$data" && ! mentions_any "$(nodes host)" <<< "$data" && ! runs_own_user_data
+}
+
+# mentions_any HOSTS: searches standard input.
+mentions_any() { tr -cs 'A-Za-z0-9.-' '\n' | grep -xF -e "$1" > /dev/null; }
+
+# AWS forgets the evidence, so the history keeps the result.
+remember_classification() {
+  local volume
+  if [ -z "$CLUSTER_ID" ] && ! has_history && ! is_launched && ! is_new_cluster; then record_resource history found; fi
+  case $cluster_state in
+    launched) has_recorded_launch || remember_launch ;;
+    doubtful) remember "maybe-up $BROKERS" ;;
+    prepared) if [ "$ownership" = own ]; then for volume in $(volumes id); do record_resource volume "$volume"; done; fi ;;
+    new) record_resource history complete ;;
+  esac
+}
+
+remember_launch() {
+  if has_launch_tag || [ "$RESTORE_VOLUMES" ] || { [ "$CLAIMS" ] && ! has_deployed_from_here; }; then
+    remember "up $BROKERS"
+    return
+  fi
+  # People paste one broker after the other, and a launch can be interrupted.
+  remember "up $(present_brokers)"
+  if [ "$(brokers_without_volume)" ] && has_traces_of_launch; then remember "maybe-up $BROKERS"; fi
+}
+
+# may_have_had_ca SILENT_INSTANCES: whether the cluster's data may depend on a CA, although no node has reported one.
+may_have_had_ca() {
+  local tags
+  tags=$(volumes requires)
+  may_have_run && [[ $tags != *security:off* ]] || return
+  if history_has authority; then return; fi
+  if [[ -z $1 && $(instances id state=running) ]]; then
+    # A stack or module sets the tag of the first stage before the CA exists.
+    [[ $tags =~ security:(on|plaintext-clients) ]] && ! is_first_deployment
+  else
+    ! is_first_deployment || has_signaled_stack
+  fi
+}
+
+# With a CreationPolicy, a stack is complete only after its brokers have started.
+has_signaled_stack() {
+  local status
+  grep -qs CreationPolicy cloudformation.yaml || return
+  status=$(or_empty "does not exist|$DENIED" aws cloudformation describe-stacks --stack-name "$STACK" --query 'Stacks[].[StackStatus]') || exit
+  [[ $status = CREATE_COMPLETE || $status = UPDATE_* ]]
+}
+
+# Anyone who deploys without this script creates the CA after the volumes, and with a stack or module also after the instances.
+is_first_deployment() {
+  [ "$TRACKS_RESOURCES" ] || ! is_launched || return
+  [ "$DATA_VOLUMES" ] && (($(hours_since "$(volumes created | sort | first)") < 2))
+}
+
+# Launch steps by hand leave no history, but their resources have the cluster's ID. Some have only its name or its host names, so they
+# may be those of a cluster whose profile was copied.
+may_have_unrecorded_resources() {
+  local others
+  others=$(clusters_with_id kafka-cluster-id) || exit
+  [[ $CLUSTER_ID && -z $TRACKS_RESOURCES$others$(select_rows "$VOLUME_COLUMNS" id "cluster_id!=$OWN_IDS" <<< "$listed_volumes") ]]
 }
 
 # check_owner TAGS NAME: exits if the resource belongs to another cluster. Resources that predate cluster_id have no ID tag.
 check_owner() {
   if [[ $CLUSTER_ID && $1 = *"$CLUSTER_ID"* ]]; then return; fi
-  if [[ $1 != *kafka-cluster-id* && (-z $CLUSTER_ID || $DATA_VOLUMES$INSTANCES) ]]; then return; fi
+  if [[ $1 != *kafka-cluster-id* ]] && { [ -z "$CLUSTER_ID" ] || has_volumes_or_instances; }; then return; fi
   fail "$2 belongs to another cluster named $CLUSTER. Choose a different name, or delete that cluster from its own directory."
+}
+
+# is_template_of_namesake TEMPLATE: for a launch template that has the cluster's name in its tags.
+is_template_of_namesake() {
+  local data
+  [ -z "$CLUSTER_ID" ] && has_only_prepared_here && ! is_launched || return
+  data=$(describe_template "$1" '$Latest' '[LaunchTemplateData.UserData]' | decode_user_data | decode_files) || exit
+  is_own_user_data <<< "$data" && ! mentions_any "$(nodes host && recorded placeholder)" <<< "$data"
+}
+
+# These are about the hosted zone that load_zone_details has read. One that the profile names is the user's.
+is_own_zone() { [[ $dns_zone != "$HOSTED_ZONE" && ($zone_comment = "$ZONE_COMMENT" || $(recorded zone "id=$dns_zone")) ]]; }
+is_zone_of_neighbor() { [[ $zone_comment = "${ZONE_COMMENT%% for *} for "* && $zone_comment != "$ZONE_COMMENT" ]]; }
+
+# is_own_placeholder HOST: all clusters reserve their host names with the same address.
+is_own_placeholder() {
+  if [ "$(recorded placeholder "id=$1" "zone=$dns_zone")" ] || is_own_zone; then return; fi
+  ! has_complete_history && ! is_zone_of_neighbor
+}
+
+# is_reserved_by_other HOST: for a host name that has the placeholder address.
+is_reserved_by_other() { ! may_have_run && load_zone_details && [ "$zone_name" ] && ! is_own_placeholder "$1"; }
+
+# is_own_record HOST ADDRESS: whether no other cluster can have written this DNS record.
+is_own_record() {
+  local others
+  if [ "$2" = "$PLACEHOLDER_ADDRESS" ]; then is_own_placeholder "$1"; return; fi
+  if [ "$(instances id "address=$2")" ]; then return; fi
+  # Another VPC can have the same addresses, as all default VPCs do.
+  [ "$zone_vpcs" = "$dns_vpc" ] || return
+  others=$(aws ec2 describe-instances --filters "Name=private-ip-address,Values=$2" Name=instance-state-name,Values=pending,running,stopping,stopped \
+    --query 'Reservations[].Instances[].[InstanceId]') || exit
+  [ -z "$others" ] && is_own_address "$2"
+}
+
+# is_own_address ADDRESS: whether an instance of the cluster has it, or may have had it. EC2 forgets the address of a terminated instance,
+# so that is any unused address of the VPC, if the cluster has been launched.
+is_own_address() {
+  local blocks users
+  [[ $1 != *' '* ]] || return
+  if [ "$(instances id "address=$1")" ]; then return; fi
+  is_launched || return
+  has_recorded_launch || { load_zone_details && [ "$zone_vpcs" = "$dns_vpc" ]; } || return
+  blocks=$(vpc_cidr_blocks "$dns_vpc") || exit
+  is_in_blocks "$1" "$blocks" || return
+  # dns_record has looked at the primary addresses of instances, but not at others, such as those of load balancers and pods.
+  users=$(aws ec2 describe-network-interfaces --filters "Name=vpc-id,Values=$dns_vpc" --query "NetworkInterfaces[?
+    contains(PrivateIpAddresses[].PrivateIpAddress, '$1') && !(Attachment.InstanceId && PrivateIpAddress == '$1') &&
+    !(TagSet[?Key=='kafka-cluster' && Value=='$CLUSTER'])].[NetworkInterfaceId]") || exit
+  [ -z "$users" ]
+}
+
+is_own_key() {
+  local description
+  description=$(describe_key "$1" Description) || exit
+  [[ $description = "$KEY_DESCRIPTION" || $(recorded key "id=$1") ]]
+}
+
+# ==> preconditions.sh <==
+# Checks what each command needs of the cluster.
+# The columns of COMMAND_NEEDS:
+#   trusts      the kinds of ownership (see classification.sh) that need no question
+#   unattended  the kinds that are also enough without a terminal, unless --yes would also answer all further questions
+#   stopped     whether it accepts a stopped cluster
+#   restoring   whether it accepts an interrupted restore
+#   files       whether the rendered files must fit the running cluster; the other commands deploy nothing, or replace all data
+#   id          whether it adds a new cluster_id to the cluster's resources
+#   draft       whether a cluster that has not run stays a draft
+COMMAND_NEEDS='
+launch     own,found         pasted,similar         no   no   checked  added  ended
+roll       own,found         pasted,similar         no   no   checked  added  ended
+prepare    own,found,pasted  similar,unused         no   no   checked  -      kept
+authority  own,found         pasted,similar,unused  no   no   checked  -      ended
+move       own,found         pasted,similar         no   no   checked  -      ended
+relocate   own,found         pasted,similar         no   no   checked  -      ended
+renew      own,found         pasted,similar         no   no   checked  -      ended
+replace    own,found         pasted,similar         no   no   checked  -      ended
+topics     own,found         pasted,similar         no   no   checked  -      ended
+start      own,found         pasted,similar         yes  no   -        -      ended
+stop       own,found         pasted,similar         yes  no   -        -      ended
+restore    own,found         -                      no   yes  -        -      ended
+delete     own               -                      yes  yes  -        -      kept'
+
+# command_has COLUMN=VALUE
+command_has() {
+  [[ ,$(select_rows 'command trusts unattended stopped restoring files id draft' "${1%=*}" "command=$name" <<< "$COMMAND_NEEDS"), = *",${1#*=},"* ]]
+}
+
+# Loads the AWS resources before a command changes them, and verifies that they belong to this cluster.
+load_cluster() {
+  load_resources
+  if command_has id=added && was_launched_without_id; then add_cluster_id; fi
+  advise_on_cluster_id
+  [ -z "$FOREIGN_INSTANCES" ] || fail "another cluster named $CLUSTER is running in this region. Choose a different name."
+  command_has restoring=yes || check_no_pending_restore
+  command_has stopped=yes || check_not_stopped
+  choose_vpc
+  classify_cluster
+  command_has "trusts=$ownership" || confirm_ownership
+  if command_has files=checked; then check_running_state; fi
+}
+
+confirm_ownership() {
+  local lines="$ACCOUNT $REGION\\n"
+  if may_have_run; then lines+="up $BROKERS\\n"; fi
+  log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
+  if has_volumes_or_instances; then log "It has $({ instances id && volumes id; } | xargs). Once you confirm it, this directory can also delete them."; fi
+  if runs_outside_prepared_vpc; then
+    log "Its instances are in $(instances vpc | sort -u | xargs), but this directory has prepared $(recorded vpc)." \
+      "If you have selected the wrong VPC, confirm that the cluster is yours. $self prepare then prints the repair."
+  fi
+  if is_dry_run; then return; fi
+  if [ -t 0 ] && ! has_option --yes; then
+    plan_question "Is it your cluster?" none
+  elif has_option --yes || ! command_has "unattended=$ownership"; then
+    fail "cannot verify that the cluster is yours. If it is, run: printf '$lines' > ${self%/*}/launched-in"
+  fi
 }
 
 # refuse_unrelated KIND NAME: a resource has one of the cluster's names, but not its tags. `delete` leaves it alone; other commands exit.
@@ -2006,8 +2361,9 @@ embedded_compose_file() { embedded_file "docker-compose.yml|broker-$1.yml"; }
 run_launch() {
   local missing
   take_lock
-  plan_launch_checks
   missing=$(missing_brokers)
+  if [ "$missing" ]; then load_untagged; fi
+  plan_launch_checks
   plan_earlier_volumes
   plan_deployment "$BROKERS"
   plan_dns "$missing"
@@ -2042,12 +2398,16 @@ run_launch() {
 plan_launch_checks() {
   check_id_unused
   check_stage_prepared
-  has_volumes_or_instances || check_untagged
   # Unless nodes claim their volumes, only a new instance creates one.
-  if [[ $name = launch || $CLAIMS ]]; then plan_lost_volumes; fi
+  if [[ $name = launch || ($CLAIMS && $(brokers_without_volume)) ]] || is_new_cluster; then
+    plan_beside_untagged
+    plan_lost_volumes
+  fi
   has_volumes_or_instances || skip_stage
   check_public_addresses "$BROKERS"
-  check_capacity "$(missing_brokers)"
+  # Untagged instances would count twice against the quota.
+  [ "$UNTAGGED" ] || check_capacity "$(missing_brokers)"
+  if [[ $TRACKS_RESOURCES && $PRIVATE_ZONE ]] && ! is_launched; then plan_tracked_zone; fi
 }
 
 # Nodes from earlier versions of this program do not grow the file system of an enlarged volume on their own.
@@ -2070,7 +2430,7 @@ remaining_volumes=''
 
 # Prints the previously launched brokers whose data volume is missing. Omits brokers that are new in the profile.
 lost_brokers() {
-  nodes broker "broker=$(launched_brokers)" "broker!=$(volumes broker) $(instances broker ${CLAIMS:+disk!=None})" | xargs
+  nodes broker "broker=$(launched_brokers) $(doubtful_brokers)" "broker!=$(volumes broker) $(instances broker ${CLAIMS:+disk!=None})" | xargs
 }
 
 plan_lost_volumes() {
@@ -2078,10 +2438,15 @@ plan_lost_volumes() {
   lost=$(lost_brokers)
   if [ -z "$lost" ]; then return; fi
   blank_brokers=$lost
-  if [[ $CLAIMS && -z $TRACKS_RESOURCES$INSTANCES ]] && ! has_deployed_from_here; then log "If the cluster has never run, cancel, and run $self prepare first."; fi
+  is_launched || log "$CLUSTER may have run before: AWS has or had its volumes, snapshots, DNS records or Auto Scaling group."
+  if [ "$(stray_volumes)" ]; then log "These volumes have the cluster's tag, but belong to no broker: $(stray_volumes | xargs)"; fi
   if (($(nodes broker "broker=$lost" "broker=$VOTERS" | wc -l) * 2 < $(wc -w <<< "$VOTERS"))); then
     plan_blank_volumes "$lost"
-    held=$lost
+    if [[ $name = launch || $INSTANCES ]]; then
+      held=$lost
+    elif is_launched; then
+      fail "no other broker is running that could take over. Start the others first, or run $self launch. Then pass --blank-volumes."
+    fi
     return
   fi
   [ -z "$DYNAMIC_QUORUM" ] || fail "no data volume found for broker ${lost// /, }, so the controller quorum is lost and cannot be" \
@@ -2305,10 +2670,15 @@ check_hosted_zone() {
   neighbors_records "$HOSTED_ZONE" "host=$(host_names)" | while read -r host cluster; do
     echo "error: $host points to the cluster $cluster, and a new node would overwrite that DNS record. Change nodes.host, and render again."
   done
-  if [ "$DATA_VOLUMES" ]; then return; fi
+  if is_launched; then return; fi
+  dns_zone=$HOSTED_ZONE
   # A cluster in another region or account can use the same hosted zone.
-  address_records "$HOSTED_ZONE" "host=$(host_names)" "address!=$PLACEHOLDER_ADDRESS" | while read -r host _ address; do
-    echo "warning: $host already resolves to $address. If another cluster uses that name, change nodes.host."
+  address_records "$HOSTED_ZONE" "host=$(host_names)" | while read -r host _ address; do
+    if [ "$address" != "$PLACEHOLDER_ADDRESS" ]; then
+      echo "warning: $host already resolves to $address. If another cluster uses that name, change nodes.host."
+    elif is_reserved_by_other "$host"; then
+      echo "error: $(describe_reservation "$host")"
+    fi
   done
 }
 
@@ -2403,6 +2773,28 @@ check_public_addresses() {
 
 # ==> vpc.sh <==
 # Looks up the VPC, its subnets and its CIDR blocks.
+# Sets VPC if the profile does not decide it. The cluster keeps to its recorded VPC, unless all its instances can work in another.
+choose_vpc() {
+  local running subnets
+  if [ "$VPC$(nodes subnet subnet!=-)" ]; then return; fi
+  if [ -z "$SECURITY_GROUPS$TRACKS_RESOURCES" ]; then VPC=$(recorded vpc); fi
+  running=$(instances vpc vpc!=None | first)
+  if [ "$running" ]; then
+    if [ -z "$VPC" ] || { [ -z "$(instances id "vpc=$VPC")" ] && resolves_host_names "$running"; }; then VPC=$running; fi
+  elif [[ -z $VPC && $NEEDS_OWN_GROUP && $DATA_VOLUMES ]]; then
+    subnets=$(tagged_groups VPCZoneIdentifier | first)
+    if [[ $subnets = subnet-* ]]; then VPC=$(aws ec2 describe-subnets --subnet-ids "${subnets%%,*}" --query 'Subnets[].[VpcId]'); fi
+  fi
+}
+
+remember_vpc() {
+  local vpc
+  vpc=$(find_vpc)
+  if [[ -z $vpc || $vpc = "$(recorded vpc)" || ($INSTANCES && -z $(instances id "vpc=$vpc")) ]]; then return; fi
+  forget_resources vpc
+  record_resource vpc "$vpc"
+}
+
 find_vpc() {
   local vpc=$VPC subnet
   subnet=$({ nodes subnet subnet!=- && recorded_networks subnet subnet!=None; } | first)
@@ -2464,7 +2856,7 @@ client_blocks() {
   blocks=$(vpc_cidr_blocks "$1") || exit
   first <<< "$blocks"
   for block in $(sed 1d <<< "$blocks"); do
-    if [ -z "$2$INSTANCES$DATA_VOLUMES" ] || [[ " $2 " = *" $block "* ]] || grep -qsxF "clients $block" launched-in prepared-in; then
+    if { [ -z "$2" ] && ! may_have_run; } || [[ " $2 " = *" $block "* ]] || history_has "clients $block"; then
       # Record the block, so that it is admitted again after an interrupted launch or a delete.
       remember "clients $block"
       echo "$block"
@@ -2475,47 +2867,104 @@ client_blocks() {
 }
 
 # ==> untagged.sh <==
-# Finds a cluster that was launched without its tags.
-# Looks for the cluster's name in the user-data of untagged instances. A cluster launched from pasted user-data may have no tags, and
-# `launch` would then create a second, empty cluster with the same host names.
-check_untagged() {
-  local listed candidates zones data instance matches=''
-  # The history shows that any earlier cluster was launched with its tags.
-  if [ -z "$USES_AWS_CLI$PASTED" ] || has_recorded_launch; then return; fi
-  zones=$(nodes zone zone!=- | sort -u | paste -sd , -)
+# Finds the cluster's instances that lack its tags.
+UNTAGGED=''
+untagged() { select_rows 'broker id disk group' "$@" <<< "$UNTAGGED"; }
+
+# Sets UNTAGGED to the instances that have the cluster's name in their user-data, but that load_resources cannot find.
+load_untagged() {
+  local candidates instance rest data broker
+  UNTAGGED=''
+  if [ -z "$USES_AWS_CLI$PASTED" ]; then return; fi
+  candidates=$(untagged_candidates | sort -u)
+  if [ -z "$candidates" ]; then return; fi
+  log "Looking for a copy of $CLUSTER that was launched from pasted user-data. This reads the user-data of these untagged instances," \
+    "and stores none of it: $(select_rows id all <<< "$candidates" | xargs)"
+  while read -r -u 3 instance rest; do
+    data=$(or_skip 'untagged instances' or_empty NotFound user_data "$instance")
+    is_own_user_data <<< "$data" || continue
+    broker=$(user_data_broker <<< "$data")
+    UNTAGGED+="${broker:-None} $instance $rest"$'\n'
+  done 3<<< "$candidates"
+}
+
+# Prints "INSTANCE DISK GROUP" for the instances that have the cluster's name in a tag, or in the name of their launch template, Auto Scaling
+# group or security group. While the first launch is incomplete, it adds the other instances in the brokers' zones.
+untagged_candidates() {
+  local columns='id zone disk second_disk template lacks_tag lacks_name group' listed templates zones
+  local named="Tags[?Key=='kafka-cluster' && Value=='$CLUSTER']" tagged
+  tagged="$named && Tags[?Key=='kafka-broker-id']"
+  if [ "$IDENTITY" = volume ]; then tagged=$named; fi
   listed=$(aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running,stopping,stopped \
-    ${zones:+"Name=availability-zone,Values=$zones"} \
-    --query "Reservations[].Instances[?!(Tags[?Key=='kafka-cluster'])][].[InstanceId, BlockDeviceMappings[1].Ebs.VolumeId]")
+    --query "Reservations[].Instances[?!($tagged)][].[InstanceId, Placement.AvailabilityZone,
+      BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId, BlockDeviceMappings[1].Ebs.VolumeId, $(tag_query aws:ec2launchtemplate:id),
+      !(Tags[?Key=='kafka-cluster']), !($named || SecurityGroups[?GroupName=='kafka-$CLUSTER']), $(tag_query aws:autoscaling:groupName)]" |
+    select_rows "$columns" all "id!=$(instances id) $FOREIGN_INSTANCES") || exit
+  if [ -z "$listed" ]; then return; fi
+  templates=$(or_skip 'untagged instances' aws ec2 describe-launch-templates --query 'LaunchTemplates[].[LaunchTemplateId, LaunchTemplateName]' |
+    select_rows 'id name' id "name=$(documented_names)") || exit
+  select_rows "$columns" id,disk,group lacks_name=False <<< "$listed"
+  select_rows "$columns" id,disk,group "template=$templates" <<< "$listed"
+  select_rows "$columns" id,disk,group "group=$(documented_names)" <<< "$listed"
+  if [ -z "$(nodes broker "broker=$(missing_brokers)" "broker!=$(launched_brokers)")" ]; then return; fi
+  zones=$(nodes zone zone!=-)
+  listed=$(select_rows "$columns" all lacks_tag=True ${zones:+"zone=$zones"} <<< "$listed")
   # In a large account, check only instances with a second volume.
-  if (($(wc -l <<< "$listed") > 50)); then listed=$(select_rows 'id disk' all disk!=None <<< "$listed"); fi
-  candidates=$(select_rows 'id disk' id <<< "$listed" | xargs)
-  if [ "$candidates" ]; then
-    log "Looking for a copy of $CLUSTER that was launched from pasted user-data. This reads the user-data of these untagged instances," \
-      "and stores none of it: $candidates"
-  fi
-  for instance in $candidates; do
-    data=$(or_empty UnauthorizedOperation user_data "$instance")
-    if is_own_user_data <<< "$data"; then matches="$matches $instance"; fi
-  done
-  if [ "$matches" ]; then
-    log "These instances run cluster $CLUSTER but lack its tags:$matches"
-    print_tagging_advice
+  if (($(wc -l <<< "$listed") > 50)); then listed=$(select_rows "$columns" all second_disk!=None <<< "$listed"); fi
+  select_rows "$columns" id,disk,group <<< "$listed"
+}
+
+# Only the instances of a shared launch template need no tag kafka-broker-id.
+has_shared_template() { [[ $IDENTITY = volume && $BROKERS = *' '* ]]; }
+
+# Prints the names that the cluster's README gives its launch templates and Auto Scaling groups.
+documented_names() { nodes directory | uniq | sed "s/^/$CLUSTER-/"; }
+
+# Asks before a second, empty cluster gets the host names of one that runs without its tags.
+plan_beside_untagged() {
+  if [ "$UNTAGGED" ]; then
+    report_untagged
     plan_question "Launch a new, empty cluster?" none
-  elif [ "$PASTED" ]; then
+  elif [ "$PASTED" ] && ! has_volumes_or_instances && ! is_launched; then
     log "No cluster $CLUSTER was found. If you launched it without cluster.sh, its instances may lack their tags."
-    print_tagging_advice
+    print_tagging_advice "BROKER INSTANCE VOLUME"
     plan_question "Launch a new, empty cluster?"
   fi
 }
 
-print_tagging_advice() {
-  log "Tag each instance and its data volume, then run this command again:"
-  log "  aws ec2 create-tags --region $REGION --resources INSTANCE VOLUME --tags Key=kafka-cluster,Value=$CLUSTER" \
-    "Key=kafka-broker-id,Value=BROKER${CLUSTER_ID:+ Key=kafka-cluster-id,Value=$CLUSTER_ID}"
+# The script terminates only instances with the cluster's tags, so these would keep running.
+check_no_untagged() {
+  load_untagged
+  if [ -z "$UNTAGGED" ]; then return; fi
+  report_untagged
+  fail "nothing was deleted, because these instances would keep running: $(untagged id | xargs). If they are yours, tag them."
 }
 
-# Reads the user-data from standard input.
+report_untagged() {
+  log "These instances run cluster $CLUSTER but lack its tags: $(untagged id | xargs)"
+  if [ "$(untagged id group!=None)" ]; then log "Their Auto Scaling group is $(untagged group group!=None | sort -u | xargs)."; fi
+  print_tagging_advice "$(untagged broker,id,disk)"
+}
+
+# print_tagging_advice ROWS: a row is "BROKER INSTANCE VOLUME".
+print_tagging_advice() {
+  local broker instance volume
+  log "If they are yours, add the tags to their launch template. Tag each instance and its data volume, then run this command again:"
+  while read -r broker instance volume; do log "  $(tagging_command "$broker" "$instance" "$volume")"; done <<< "$1"
+}
+
+# tagging_command BROKER INSTANCE VOLUME: with `identity: volume`, a volume has its tags before any instance.
+tagging_command() {
+  local resources="$2 ${3#None}" broker_tag=" Key=kafka-broker-id,Value=${1/None/BROKER}"
+  if [ "$IDENTITY" = volume ]; then resources=$2 broker_tag=" Key=kafka-broker-id,Value=$BROKERS"; fi
+  if has_shared_template; then broker_tag=''; fi
+  echo "aws ec2 create-tags --region $REGION --resources ${resources% } --tags" \
+    "Key=kafka-cluster,Value=$CLUSTER$broker_tag${CLUSTER_ID:+ Key=kafka-cluster-id,Value=$CLUSTER_ID}"
+}
+
+# These read the user-data from standard input.
 is_own_user_data() { grep -E "^# kafka-cloud-init: .*broker.* of (cluster )?${CLUSTER}[,;] |^ *CLUSTER='?$CLUSTER'?$" > /dev/null; }
+user_data_broker() { LC_ALL=C sed -n 's/^# kafka-cloud-init: broker \([0-9]*\) of .*/\1/p' | first; }
 
 # ==> deployment.sh <==
 # Plans, applies and verifies a deployment, with any delivery method.
@@ -2622,6 +3071,7 @@ load_deployment() {
     if [ -z "$tags" ]; then continue; fi
     if grep -qx "kafka-cluster[[:space:]]$CLUSTER" <<< "$tags"; then
       check_owner "$tags" "the launch template $CLUSTER-$directory"
+      if is_template_of_namesake "$CLUSTER-$directory"; then refuse_unrelated 'launch template' "$CLUSTER-$directory" && continue; fi
     else
       # A launch template for pasted user-data may leave the tags to its Auto Scaling group.
       data=$(latest_template "$directory" '[LaunchTemplateData.UserData]') || exit
@@ -2651,7 +3101,11 @@ plan_deploy() {
   if [ "$name" = launch ]; then plan_alarms; fi
 }
 
-plan_restore_deploy() { plan_launch_resources; }
+plan_restore_deploy() {
+  if creates_pasted_group; then check_cli_creates_group "${SCALING_GROUPS%% *}"; fi
+  plan_launch_resources
+}
+
 prepare_restore() { make_launch_resources; }
 
 # Plans what a new instance needs, apart from its volume.
@@ -2672,17 +3126,20 @@ plan_prerequisites() {
   plan_roles
   plan_bundle
   plan_security_group
+  remember_profile_settings
 }
 
 make_prerequisites() {
   make_hosted_zone
+  remember_vpc
   make_roles
+  if [ -e bundle.sh ]; then record_resource bundle "$BUNDLE_PATH"; fi
   upload_bundle
   make_security_group
+  create_ca
 }
 
 deploy() {
-  create_ca
   make_launch_resources
   make_volumes
   make_groups
@@ -2701,27 +3158,32 @@ plan_destroy() {
   done
   plan_role_removal
   plan_backup_removal
-  plan_record_removal
+  plan_dns_removal
   plan_alarm_removal
 }
 
 # destroy INSTANCES
 destroy() {
   local template
-  # The alarms go before they fire, and the DNS records while the instances still show whose they are.
-  if is_planned delete "$ALARM_STACK"; then delete_alarm_stack; fi
+  # The alarms go before they fire, and the DNS records while a group's instances still show whose they are.
+  remove_alarms
   remove_records
   remove_groups
   if [ "$1$TERMINATING" ]; then wait_until are_terminated "$1 $TERMINATING"; fi
-  remove_hosted_zone
-  remove_security_group
+  remove_hosted_zones
+  remove_security_groups
   for template in $templates; do ignore_error NotFound delete_launch_template "$template"; done
   remove_roles
   remove_backup
 }
 
 # Plans again. This exits if it finds a resource that the first listing omitted, because an approved plan accepts no more.
-verify_destroy() { plan_destroy; }
+verify_destroy() {
+  plan_destroy
+  # Another cluster may now reserve the host names.
+  forget_resources placeholder
+  forget_resources association
+}
 
 # ==> launch-templates.sh <==
 # Creates and updates the launch templates.
@@ -2734,7 +3196,7 @@ latest_template() { describe_template "$CLUSTER-$1" '$Latest' "${@:2}"; }
 # Sets `template_changes` to one row for each launch template to create or update: directory, AWS CLI command and version description. The
 # description holds the JSON file's checksum and the AMI's source.
 plan_templates() {
-  local directory file source image row deployed_image profile groups description expected added deployed pinned=''
+  local directory file source image row deployed_image profile groups description expected deployed pinned=''
   template_changes=''
   for directory in $(nodes directory | uniq); do
     file=$directory/launch-template.json
@@ -2750,8 +3212,9 @@ plan_templates() {
     pinned="$pinned$source $image"$'\n'
     expected="$(cksum < "$file") $source"
     if [ "$deployed_image $description" = "$image $expected" ] && ! lacks_security_group "$groups"; then continue; fi
-    added=$(added_settings "$directory" "$profile" "$groups")
-    { echo "{$added" && sed "1d; s|\"$source\"|\"$image\"|" "$file"; } > "$scratch/$directory.json"
+    profile=$(next_profile "$directory" "${profile##*/}" "$description")
+    groups=$(added_security_groups "$directory" "$groups")
+    sed "s|\"$source\"|\"$image\"|" "$file" | with_profile "$profile" | with_security_groups "$groups" > "$scratch/$directory.json"
     if [ "$deployed_image" ]; then
       deployed=$(latest_template "$directory" LaunchTemplateData --output json)
       [ "$deployed" ] || plan_step "Could not read the launch template $CLUSTER-$directory, so this plan does not show which settings it loses."
@@ -2778,20 +3241,6 @@ make_templates() {
 
 # lacks_security_group GROUPS: unlike a single instance, an Auto Scaling group takes its security group only from the launch template.
 lacks_security_group() { [ "$RULES" ] && creates_pasted_group && [[ $1 != *"${security_group:-$NEW_SECURITY_GROUP}"* ]]; }
-
-# added_settings DIRECTORY PROFILE GROUPS: prints the JSON members that launch-template.json lacks, if the launch template has
-# them. A new version must keep them, or the next instance would be unreachable. PROFILE is empty if there is no launch template.
-added_settings() {
-  local profile=${2##*/} groups=$3
-  if lacks_security_group "$groups"; then groups="[\"${security_group:-$NEW_SECURITY_GROUP}\"]"; fi
-  if [[ -z $profile && $has_session_role ]]; then profile=$SESSION_ROLE; fi
-  if [ "$profile" = "kafka-$CLUSTER" ] && ! grep -q '"IamInstanceProfile"' "$1/launch-template.json"; then
-    printf '\n  "IamInstanceProfile": {\n    "Name": "%s"\n  },' "$profile"
-  fi
-  if [[ $groups = *sg-* ]] && ! grep -qE '"(SecurityGroupIds|NetworkInterfaces)"' "$1/launch-template.json"; then
-    printf '\n  "SecurityGroupIds": [\n%s\n  ],' "$(grep -oE '"[^"]+",?' <<< "$groups" | sed 's/^/    /')"
-  fi
-}
 
 # ==> security-group.sh <==
 # Creates, updates and deletes the security group.
@@ -2871,6 +3320,7 @@ make_security_group() {
       --tag-specifications "$(tag_specification security-group Name "kafka-$CLUSTER")" --query GroupId)
     aws ec2 wait security-group-exists --group-ids "$security_group"
   fi
+  if [ "$security_group" ]; then record_resource security-group "$security_group"; fi
   for source in $(planned_ids revoke ''); do ignore_error InvalidPermission.NotFound revoke_ssh "$security_group" "$source"; done
   while read -r port source description; do
     case $source in
@@ -2899,14 +3349,25 @@ find_security_group() {
   refuse_unrelated 'security group' "kafka-$CLUSTER"
 }
 
+# The history also has the groups in a draft's earlier VPCs. One that the profile now lists is the user's.
 plan_security_group_removal() {
+  local earlier group
   security_group=$(find_security_group)
-  plan_action delete "$security_group" "Delete the security group $security_group."
+  earlier=$(recorded security-group "id!=$security_group ${SECURITY_GROUPS//,/ }" | paste -sd , -)
+  earlier=${earlier:+$(aws ec2 describe-security-groups --filters "Name=group-id,Values=$earlier" --query 'SecurityGroups[].[GroupId]')}
+  for group in $security_group $earlier; do plan_action delete "$group" "Delete the security group $group."; done
 }
 
-remove_security_group() {
-  if [ -z "$security_group" ]; then return; fi
-  PATIENCE=$(at_most 300) wait_until --advice "Detach it from all resources, and run this command again." try_security_group_deletion
+remove_security_groups() {
+  local group
+  for group in $(planned_ids delete sg- | grep -xE 'sg-[0-9a-f]+'); do
+    if [ "$group" = "$security_group" ]; then
+      PATIENCE=$(at_most 300) wait_until --advice "Detach it from all resources, and run this command again." try_security_group_deletion
+    else
+      DENIED="$DENIED|DependencyViolation" or_leave_to_administrator "aws ec2 delete-security-group --region $REGION --group-id $group" \
+        delete_security_group "$group"
+    fi
+  done
 }
 
 # The network interfaces of terminated instances can hold the group for a while (github.com/hashicorp/terraform/issues/11047).
@@ -2944,14 +3405,18 @@ plan_session_role() {
   else
     plan_step "The nodes get no IAM role, so this machine must reach them over SSH. To use Systems Manager instead, first run $self prepare."
   fi
-  if [ "$name" = prepare ]; then remember "role $SESSION_ROLE"; fi
+  # Without an ID, a role that exists may be that of another cluster of this name.
+  if [[ $name = prepare && $role_policies$CLUSTER_ID ]]; then remember "role $SESSION_ROLE"; fi
 }
 
-session_role_region() {
+session_role_region() { if has_instance_profile "$SESSION_ROLE"; then region_of "$SESSION_ROLE"; fi; }
+
+# has_instance_profile ROLE
+has_instance_profile() {
   local role
-  role=$(or_empty 'NoSuchEntity|AccessDenied' aws iam get-instance-profile --instance-profile-name "$SESSION_ROLE" \
+  role=$(or_empty 'NoSuchEntity|AccessDenied' aws iam get-instance-profile --instance-profile-name "$1" \
     --query 'InstanceProfile.Roles[].[RoleName]') || exit
-  if [ "$role" ]; then region_of "$SESSION_ROLE"; fi
+  [ "$role" ]
 }
 
 # as_administrator PATTERN COMMAND...: like ignore_error, for a call that only an administrator may be allowed.
@@ -2974,7 +3439,9 @@ plan_roles() {
     role=$(role_of "$policy")
     if has_role "$role"; then
       deployed=$(boot_policy "$role")
-      plan_change "Set the policy of the IAM role and instance profile $role to $policy" "$deployed" "$(print_policy "$policy")"
+      if [ "$(list_changes "$deployed" "$(print_policy "$policy")")" ] || ! has_instance_profile "$role"; then
+        plan_change "Set the policy of the IAM role and instance profile $role to $policy" "$deployed" "$(print_policy "$policy")"
+      fi
       deployed=${POLICIES:+$(aws iam list-attached-role-policies --role-name "$role" --query 'AttachedPolicies[].[PolicyArn]')}
       plan_policy_risks "$deployed"
     else
@@ -3018,6 +3485,7 @@ make_roles() {
   if [ -z "$role_policies" ]; then return; fi
   for policy in $role_policies; do
     role=$(role_of "$policy")
+    [ "$role" = "$SESSION_ROLE" ] || record_resource role "$role"
     make_role "$role" file://iam/trust.json
     aws iam put-role-policy --role-name "$role" --policy-name boot --policy-document "$(print_policy "$policy")"
     for arn in $POLICIES; do aws iam attach-role-policy --role-name "$role" --policy-arn "$arn"; done
@@ -3050,24 +3518,38 @@ region_of() {
   echo "${region:-$REGION}"
 }
 
-# Sets `own_roles`.
+# Sets `own_roles`. The history also has the roles that the profile no longer needs, and the policy may no longer allow those.
 plan_role_removal() {
-  local policy role region
-  own_roles='' role_policies=$ROLE_POLICIES
-  # `launch` can't create this role again, so it stays unless `prepare` has provided it.
-  if print_history | grep -x "role $SESSION_ROLE" > /dev/null && is_permitted "any IAM role $SESSION_ROLE" aws iam get-role --role-name "$SESSION_ROLE"; then
-    role_policies=iam/session.json
-  fi
-  for policy in $role_policies; do
-    role=$(role_of "$policy")
+  local policy role region roles=''
+  own_roles=''
+  for policy in $ROLE_POLICIES; do roles+=" $(role_of "$policy")"; done
+  for role in $({ recorded role && print_history | sed -n 's/^role //p'; } | sort -u | select_rows role all "role!=$roles $INSTANCE_PROFILE"); do
+    if [[ $role = "$SESSION_ROLE" && $(all_volumes id) ]] && ! has_option --and-data; then
+      plan_step "Keep the IAM role $role, which is free. The next launch needs it, and cannot create it."
+    elif is_permitted "any IAM role $role" aws iam get-role --role-name "$role"; then
+      roles+=" $role"
+    fi
+  done
+  for role in $roles; do
     region=$(region_of "$role") || exit
     if [ "$region" = "$REGION" ]; then
-      plan_action delete "$role" "Delete the IAM role and instance profile $role, and the role's policy boot. Detach its managed policies."
-      own_roles="$own_roles $role"
+      plan_role_deletion "$role" boot
+      if is_planned delete "$role"; then own_roles="$own_roles $role"; fi
     elif [ "$region" ]; then
       refuse_unrelated 'IAM role' "$role"
     fi
   done
+}
+
+# plan_role_deletion ROLE INLINE_POLICY: IAM deletes a role only without policies and instance profiles (its API reference, DeleteRole).
+plan_role_deletion() {
+  local others policy
+  others=$(or_empty "NoSuchEntity|$DENIED" aws iam list-instance-profiles-for-role --role-name "$1" \
+    --query "InstanceProfiles[?InstanceProfileName != '$1'].[InstanceProfileName]" | xargs)
+  if [ "$others" ]; then plan_step "Keep the IAM role $1, because the instance profile $others uses it." && return; fi
+  plan_action delete "$1" "Delete the IAM role $1, its policy $2 and any instance profile of that name. Detach its managed policies."
+  others=$(or_empty "NoSuchEntity|$DENIED" aws iam list-role-policies --role-name "$1" --query "PolicyNames[?@ != '$2'].[@]")
+  for policy in $others; do plan_action delete "$1/$policy" "Delete the inline policy $1/$policy, which somebody has added to that role."; done
 }
 
 remove_roles() {
@@ -3112,11 +3594,13 @@ make_volumes() {
 
 # create_volumes BROKERS: creates a blank volume for each listed broker that has no volume.
 create_volumes() {
-  local broker created=''
+  local broker volume created=''
   if [ -z "$CLAIMS" ]; then return; fi
   for broker in $(nodes broker "broker=$1" "broker!=$(volumes broker)"); do
-    created="$created $(create_volume "$broker" "kafka-broker-id $broker ${BACKUP_TAG:+kafka-backup $BACKUP_TAG}" \
-      --availability-zone "$(node "$broker" zone)" $VOLUME $ENCRYPTED)" || exit
+    volume=$(create_volume "$broker" "kafka-broker-id $broker ${BACKUP_TAG:+kafka-backup $BACKUP_TAG}" \
+      --availability-zone "$(node "$broker" zone)" $VOLUME $ENCRYPTED) || exit
+    is_launched || record_resource volume "$volume"
+    created="$created $volume"
   done
   if [ "$created" ]; then wait_until are_listed volumes "$created"; fi
 }
@@ -3180,6 +3664,7 @@ plan_groups() {
   while read -r group size subnets; do
     current=$(own_group_size "$group")
     if [ -z "$current" ]; then
+      check_cli_creates_group "$group"
       plan_step "Create the Auto Scaling group $group with a capacity of $size in ${subnets//,/, }, and suspend its process AZRebalance."
       continue
     fi
@@ -3193,6 +3678,15 @@ plan_groups() {
     plan_rebalancing "$group"
     own_groups="$own_groups $group"
   done < <(grep . <<< "$SCALING_GROUPS")
+}
+
+# check_cli_creates_group GROUP: the CLI rejects a parameter that its skeleton lacks. Printing the skeleton makes no request.
+check_cli_creates_group() {
+  local skeleton setting=AvailabilityZoneDistribution
+  grep -q $setting "autoscaling/$1.json" || return 0
+  skeleton=$(aws autoscaling create-auto-scaling-group --generate-cli-skeleton 2> /dev/null) || return 0
+  [[ $skeleton != *AutoScalingGroupName* || $skeleton = *$setting* ]] || fail "this AWS CLI is too old to create the Auto Scaling group $1," \
+    "because it lacks $setting. Nothing was changed. Install a version from 2025 or later, and run this command again."
 }
 
 plan_maintenance_policy() { plan_step "Give the Auto Scaling group $1 an instance maintenance policy that terminates before it launches."; }
@@ -3309,43 +3803,27 @@ complete_group() {
 }
 
 # ==> hosted-zone.sh <==
-# Creates or associates the hosted zone of a pasted cluster, and deletes it or the cluster's DNS records there.
-# What the plan does to the zone (`create`, `associate` or nothing), and the names that it gives a placeholder, one on each line.
-zone_action='' unreserved_names=''
-# The rows "HOST TTL ADDRESS" of the DNS records that `delete` removes.
-own_records=''
-
-# Sets `dns_vpc`, `dns_zone`, and `zone_comment` for a zone that is found by its name.
-load_hosted_zone() {
-  zone_comment=''
-  if [ "$HOSTED_ZONE" ]; then
-    dns_zone=$HOSTED_ZONE
-    dns_vpc=$(find_vpc)
-    return
-  fi
-  load_private_zone
-  if [ "$dns_zone" ]; then zone_comment=$(aws route53 get-hosted-zone --id "$dns_zone" --query HostedZone.Config.Comment); fi
-}
-
-can_read_zone() { [ -z "$HOSTED_ZONE" ] || is_permitted 'the DNS records' aws route53 get-hosted-zone --id "$HOSTED_ZONE"; }
-is_zone_of_neighbor() { [[ $PRIVATE_ZONE && $zone_comment = "${ZONE_COMMENT%% for *} for "* && $zone_comment != "$ZONE_COMMENT" ]]; }
-
-# A node deletes its DNS record in the cluster's own zone when it is terminated. The wildcard answers until its successor has written one.
-record_names() { host_names && if [ "$PRIVATE_ZONE" ]; then echo "*.$PRIVATE_ZONE"; fi; }
+# Creates or associates the hosted zone of a pasted cluster, and reserves its host names.
+# The names that the plan gives a placeholder, one on each line.
+unreserved_names=''
 
 plan_hosted_zone() {
   zone_action='' unreserved_names=''
-  if [ -z "$PRIVATE_ZONE$HOSTED_ZONE$WRITES_DNS" ]; then return; fi
-  # The nodes' policy needs the ID of the cluster's own zone at every deployment.
-  [[ $PRIVATE_ZONE || $name = prepare ]] || { [ "$HOSTED_ZONE" ] && creates_pasted_group; } || return 0
-  if has_volumes_or_instances && ! can_read_zone; then return; fi
+  needs_hosted_zone || return 0
+  if [ "$HOSTED_ZONE" ] && has_volumes_or_instances && ! is_permitted 'the DNS records' aws route53 get-hosted-zone --id "$HOSTED_ZONE"; then return; fi
   load_hosted_zone
-  ! is_zone_of_neighbor || fail "the hosted zone $PRIVATE_ZONE of $dns_vpc belongs to another cluster (${zone_comment#* for })." \
-    "Change nodes.host, and render again."
-  if [ "$dns_zone" ]; then
+  # This call exits with the cause.
+  if [[ $dns_zone && -z $zone_name ]]; then aws route53 get-hosted-zone --id "$dns_zone" > /dev/null && load_zone_details || exit; fi
+  if [ "$PRIVATE_ZONE" ] && is_zone_of_neighbor; then
+    fail "the hosted zone $PRIVATE_ZONE of $dns_vpc belongs to another cluster (${zone_comment#* for }). Change nodes.host, and render again."
+  fi
+  if is_own_zone; then
+    record_resource zone "$dns_zone"
+  elif [ "$dns_zone" ]; then
     plan_association
   elif creates_private_zone; then
-    plan_step "Create the private hosted zone ${PRIVATE_ZONE:-$DOMAIN} in $dns_vpc. It then answers for that whole domain in the VPC."
+    plan_step "Create the private hosted zone $ZONE_DOMAIN in $dns_vpc. It then answers for that whole domain in the VPC."
+    plan_zone_in_vpc "$ZONE_DOMAIN"
     zone_action=create
   else
     plan_step "Create no private hosted zone, which could hide other DNS records. Your own DNS must resolve the host names to the instances."
@@ -3354,12 +3832,16 @@ plan_hosted_zone() {
   plan_placeholders
 }
 
+needs_hosted_zone() {
+  # The nodes' policy needs the ID of the cluster's own zone at every deployment.
+  if [[ $PRIVATE_ZONE || ($name = prepare && $HOSTED_ZONE$WRITES_DNS) ]]; then return; fi
+  if [ "$HOSTED_ZONE" ]; then creates_pasted_group; else [ "$WRITES_DNS" ] && creates_private_zone; fi
+}
+
 plan_association() {
-  local zone
-  if [[ -z $HOSTED_ZONE || $INSTANCES ]]; then return; fi
-  zone=$(aws route53 get-hosted-zone --id "$dns_zone" --query '[HostedZone.Config.PrivateZone, to_string(VPCs)]')
-  if [[ $zone != True* || $zone = *"$dns_vpc"* ]]; then return; fi
+  if [[ -z $HOSTED_ZONE || $zone_vpcs = None || $zone_vpcs = *"$dns_vpc"* || $INSTANCES ]]; then return; fi
   plan_step "Associate the hosted zone $dns_zone with $dns_vpc. It then answers for its whole domain in that VPC."
+  plan_zone_in_vpc "$zone_name"
   zone_action=associate
 }
 
@@ -3374,84 +3856,49 @@ plan_placeholders() {
     existing=$(address_records "$dns_zone")
   fi
   # A booting node may write its DNS record at any time.
-  unreserved_names=$(record_names | select_rows host all "host!=$existing ${INSTANCES:+$(host_names)}")
+  if [ -z "$INSTANCES" ]; then unreserved_names=$(host_names | select_rows host all "host!=$existing"); fi
+  if [ "$PRIVATE_ZONE" ]; then plan_wildcard "$(select_rows 'host ttl address' all "host=*.$PRIVATE_ZONE" <<< "$existing")"; fi
   while read -r host; do
-    plan_action create "$host" "Create the DNS record $host with a placeholder address."
+    plan_action create "$host" "Create the DNS record $host with a placeholder address${dns_zone:+, in the hosted zone $dns_zone}."
   done <<< "$unreserved_names"
 }
 
+# plan_wildcard EXISTING_ROW: a terminated node deletes its DNS record, and the wildcard answers until its successor has written one. It also
+# answers for every other missing name, so only a zone that serves this cluster alone gets one.
+plan_wildcard() {
+  local host ttl address others
+  read -r host ttl address <<< "$1"
+  if [ "$dns_zone" ] && ! is_own_zone; then
+    [ "$address" != "$PLACEHOLDER_ADDRESS" ] || log "Note: $host answers for every missing name in the hosted zone $dns_zone. If others use" \
+      "that zone, run: $(record_deletion_command "$dns_zone" "$host" "$ttl" "$address")"
+  elif [ -z "$host" ]; then
+    others=${dns_zone:+$(zone_contents | select_rows host all "host!=$(host_names) $(recorded placeholder)")}
+    [ "$others" ] || unreserved_names+=$'\n'"*.$PRIVATE_ZONE"
+  fi
+}
+
+# Prints the name of each DNS record in `dns_zone`, except its own NS and SOA records.
+zone_contents() {
+  aws route53 list-resource-record-sets --hosted-zone-id "$dns_zone" \
+    --query "ResourceRecordSets[?!(contains(['$zone_name', '$zone_name.'], Name) && contains(['NS', 'SOA'], Type))].[Name]" | sed 's/[.]$//'
+}
+
+# Neither an association nor a placeholder shows whose it is, so each is recorded before the call, which may be interrupted.
 make_hosted_zone() {
-  local host
+  local host status
   case $zone_action in
     create) create_private_zone ;;
-    associate) aws route53 associate-vpc-with-hosted-zone --hosted-zone-id "$dns_zone" --vpc "VPCRegion=$REGION,VPCId=$dns_vpc" > /dev/null ;;
+    associate)
+      record_resource association "$dns_vpc" "$dns_zone"
+      # After a failure, somebody else may associate the zone.
+      explaining_shared_vpc aws route53 associate-vpc-with-hosted-zone --hosted-zone-id "$dns_zone" --vpc "VPCRegion=$REGION,VPCId=$dns_vpc" \
+        > /dev/null || { status=$? && forget_resources "association $dns_vpc" && exit $status; } ;;
   esac
-  while read -r host; do create_dns_record "$dns_zone" "$host" "$PLACEHOLDER_ADDRESS"; done < <(grep . <<< "$unreserved_names")
+  while read -r host; do
+    record_resource placeholder "$host" "$dns_zone"
+    create_dns_record "$dns_zone" "$host" "$PLACEHOLDER_ADDRESS"
+  done < <(grep . <<< "$unreserved_names")
 }
-
-plan_record_removal() {
-  local rows host ttl address
-  own_records=''
-  if [ -z "$PRIVATE_ZONE$HOSTED_ZONE$WRITES_DNS" ] || ! can_read_zone; then return; fi
-  if [[ $WRITES_DNS && $(load_hosted_zone 2>&1) = *AccessDenied* ]]; then
-    plan_step "Skip the DNS records, because AWS denies reading the hosted zone. iam/operator.json has the permissions."
-    return
-  fi
-  load_hosted_zone
-  if [ -z "$dns_zone" ] || is_zone_of_neighbor; then return; fi
-  rows=$(address_records "$dns_zone" "host=$(record_names)")
-  while read -r -u 3 host ttl address; do
-    if is_own_record "$address"; then
-      plan_action delete "$host" "Delete the DNS record $host."
-      own_records+="$host $ttl $address"$'\n'
-    else
-      plan_step "Keep the DNS record $host, because its address $address may not be this cluster's. $(record_removal_advice "$host" "$ttl" "$address")"
-    fi
-  done 3< <(grep . <<< "$rows")
-  plan_zone_removal
-}
-
-# is_own_record ADDRESS: another cluster may have taken the host name over.
-is_own_record() {
-  local others
-  if [[ $1 = "$PLACEHOLDER_ADDRESS" || $(instances id "address=$1") ]]; then return; fi
-  others=$(aws ec2 describe-instances --filters "Name=private-ip-address,Values=$1" Name=instance-state-name,Values=pending,running,stopping,stopped \
-    --query 'Reservations[].Instances[].[InstanceId]') || exit
-  [ -z "$others" ] && is_own_address "$1"
-}
-
-# record_removal_advice HOST TTL ADDRESS
-record_removal_advice() {
-  echo "To delete it, run: aws route53 change-resource-record-sets --region $REGION --hosted-zone-id $dns_zone --change-batch" \
-    "'Changes=[{Action=DELETE,ResourceRecordSet={Name=$1,Type=A,TTL=$2,ResourceRecords=[{Value=$3}]}}]'"
-}
-
-plan_zone_removal() {
-  local count
-  if [ "$zone_comment" != "$ZONE_COMMENT" ]; then
-    plan_step "Keep the hosted zone $dns_zone, which this script did not create for $CLUSTER. It is still billed."
-    return
-  fi
-  count=$(aws route53 list-resource-record-sets --hosted-zone-id "$dns_zone" --query "ResourceRecordSets[?Type != 'NS' && Type != 'SOA'].[Type]" | wc -l)
-  if ((count > $(printf %s "$own_records" | wc -l))); then
-    plan_step "Keep the hosted zone $dns_zone, because it has other DNS records. It is still billed."
-  else
-    plan_action delete "$dns_zone" "Delete the private hosted zone ${PRIVATE_ZONE:-$DOMAIN} ($dns_zone)."
-  fi
-}
-
-# A terminated node may have deleted its DNS record, and the operator's policy of an earlier version may deny the call.
-# The wildcard goes first, because has_written_dns_record takes it for a sign of a launch if it is alone.
-remove_records() {
-  local host ttl address error
-  while read -r host ttl address; do
-    if error=$(delete_dns_record "$dns_zone" "$host" "$ttl" "$address" 2>&1) || [[ $error = *'but it was not found'* ]]; then continue; fi
-    [[ $error = *AccessDenied* ]] || fail "$(grep . <<< "$error")"
-    log "Warning: you may not delete the DNS record $host. $(record_removal_advice "$host" "$ttl" "$address")"
-  done < <(grep . <<< "$own_records" | LC_ALL=C sort)
-}
-
-remove_hosted_zone() { if is_planned delete "$dns_zone"; then delete_hosted_zone "$dns_zone"; fi; }
 
 # ==> instances.sh <==
 # Launches the instances that no Auto Scaling group launches.
@@ -3579,6 +4026,220 @@ attach_volume() {
   aws ec2 attach-volume --device "$DEVICE" --instance-id "$2" --volume-id "$1" > /dev/null
 }
 
+# ==> dns-removal.sh <==
+# Deletes a pasted cluster's DNS records, hosted zones and associations.
+# The rows "ZONE HOST TTL ADDRESS" of the DNS records that `delete` removes, and the zones that it then deletes.
+own_records='' own_zones=''
+
+# The history also has the zones and host names that the profile no longer has.
+plan_dns_removal() {
+  local current='' names
+  own_records='' own_zones=''
+  if [[ $WRITES_DNS && $(load_private_zone 2>&1) = *AccessDenied* ]]; then
+    plan_step "Skip the DNS records, because AWS denies reading the hosted zone. iam/operator.json has the permissions."
+    return
+  elif [ "$PRIVATE_ZONE$HOSTED_ZONE$WRITES_DNS" ]; then
+    load_hosted_zone
+    current=$dns_zone
+  fi
+  for dns_zone in $(printf '%s\n' $current $(recorded zone) $(recorded_resources zone 'kind=placeholder association') | sort -u); do
+    load_zone_details
+    if [ -z "$zone_name" ]; then
+      is_permitted "the DNS records in the hosted zone $dns_zone" aws route53 get-hosted-zone --id "$dns_zone" || true
+      continue
+    fi
+    names=$(recorded placeholder "zone=$dns_zone")
+    if [ "$dns_zone" = "$current" ] || is_own_zone; then names+=" $(host_names) ${PRIVATE_ZONE:+*.$PRIVATE_ZONE}"; fi
+    plan_record_removal "$names"
+    plan_zone_removal
+    plan_disassociation
+  done
+}
+
+# plan_record_removal NAMES
+plan_record_removal() {
+  local rows host ttl address sentence
+  rows=$(address_records "$dns_zone" "host=$1")
+  while read -r -u 3 host ttl address; do
+    if is_own_record "$host" "$address"; then
+      sentence="Delete the DNS record $host from the hosted zone $dns_zone."
+      # plan_action shows a name once, but two zones can have it.
+      plan_action delete "$host" "$sentence" && plan_step "$sentence"
+      own_records+="$dns_zone $host $ttl $address"$'\n'
+    else
+      plan_step "Keep the DNS record $host, because its address $address may not be this cluster's. To delete it, run:" \
+        "$(record_deletion_command "$dns_zone" "$host" "$ttl" "$address")"
+    fi
+  done 3< <(grep . <<< "$rows")
+}
+
+# record_deletion_command ZONE HOST TTL ADDRESS
+record_deletion_command() {
+  echo "aws route53 change-resource-record-sets --region $REGION --hosted-zone-id $1 --change-batch" \
+    "'Changes=[{Action=DELETE,ResourceRecordSet={Name=$2,Type=A,TTL=$3,ResourceRecords=[{Value=$4}]}}]'"
+}
+
+plan_zone_removal() {
+  local count
+  if ! is_own_zone; then
+    plan_step "Keep the hosted zone $dns_zone, which this script did not create for $CLUSTER. It is still billed."
+    return
+  fi
+  count=$(zone_contents | wc -l)
+  if ((count > $(select_rows zone all "zone=$dns_zone" <<< "$own_records" | wc -l))); then
+    plan_step "Keep the hosted zone $dns_zone, because it has other DNS records. It is still billed."
+    return
+  fi
+  plan_action delete "$dns_zone" "Delete the private hosted zone $zone_name ($dns_zone)."
+  # The next launch then creates a zone again.
+  record_resource zone "$dns_zone"
+  own_zones+=" $dns_zone"
+}
+
+# Once a cluster has run, or another has been prepared in the VPC, applications may depend on the association.
+plan_disassociation() {
+  local vpc neighbors
+  for vpc in $(recorded association "zone=$dns_zone" "id=${zone_vpcs//,/ }"); do
+    neighbors=$(aws ec2 describe-security-groups --filters "Name=vpc-id,Values=$vpc" \
+      --query "SecurityGroups[?Tags[?Key=='kafka-cluster' && Value!='$CLUSTER']].[GroupId]")
+    # Route 53 does not remove a private zone's last VPC (its API reference, DisassociateVPCFromHostedZone).
+    if [ "$zone_vpcs" = "$vpc" ]; then continue; fi
+    if may_have_run || [ "$neighbors" ]; then
+      plan_step "Keep the hosted zone $dns_zone associated with $vpc. If nothing there uses it, run: $(disassociation_command "$dns_zone" "$vpc")"
+    else
+      plan_action disassociate "$dns_zone/$vpc" "Remove the association $dns_zone/$vpc, which this script has added to the hosted zone."
+    fi
+  done
+}
+
+disassociation_command() { echo "aws route53 disassociate-vpc-from-hosted-zone --region $REGION --hosted-zone-id $1 --vpc VPCRegion=$REGION,VPCId=$2"; }
+
+# A terminated node may have deleted its DNS record. The wildcard goes first, because has_written_dns_record takes it for a sign of a launch
+# if it is alone.
+remove_records() {
+  local row
+  while read -r -a row; do
+    or_leave_to_administrator "$(record_deletion_command "${row[@]}")" ignore_error 'but it was not found' delete_dns_record "${row[@]}"
+  done < <(grep . <<< "$own_records" | LC_ALL=C sort)
+}
+
+remove_hosted_zones() {
+  local zone pair
+  for zone in $own_zones; do
+    # The zone is not empty if the deletion of a DNS record was denied.
+    DENIED="$DENIED|HostedZoneNotEmpty" or_leave_to_administrator "aws route53 delete-hosted-zone --region $REGION --id $zone" delete_hosted_zone "$zone"
+  done
+  for pair in $(planned_ids disassociate ''); do
+    or_leave_to_administrator "$(disassociation_command "${pair%/*}" "${pair#*/}")" disassociate_zone "${pair%/*}" "${pair#*/}"
+  done
+}
+
+# ==> kept-settings.sh <==
+# Keeps the security groups and the instance profile that were added to a launch template by hand.
+# The description of a version that this script has created: a checksum, a size and the AMI's source.
+OWN_VERSION='^[0-9]+ [0-9]+ (ami-|resolve:)'
+
+rendered_profile() { sed -n '/"IamInstanceProfile"/,/}/s/.*"Name": "\(.*\)".*/\1/p' "$1/launch-template.json"; }
+
+# The user pastes these too, so only the history shows that they came from the profile.
+remember_profile_settings() {
+  local value
+  for value in ${SECURITY_GROUPS//,/ } $INSTANCE_PROFILE; do record_resource from-profile "$value"; done
+}
+
+# origin_of DIRECTORY VALUE: prints who has put a security group or instance profile into the launch template: `profile`, `hand` or `unknown`.
+origin_of() {
+  local versions origin
+  if [ "$(recorded 'from-profile security-group role' "id=$2")" ]; then echo profile && return; fi
+  versions=$(describe_template "$CLUSTER-$1" '' '[VersionNumber,
+    LaunchTemplateData.to_string([SecurityGroupIds, NetworkInterfaces[].Groups, IamInstanceProfile]), VersionDescription]') || exit
+  # A version that was copied from another can have the same description. Earlier versions may have been deleted.
+  origin=$(sort -n <<< "$versions" | awk -F '\t' -v value="$2\"" -v own="$OWN_VERSION" '
+    { has = index($2, "\"" value) || index($2, "/" value) }
+    has && !had {
+      if ($1 != number + 1) origin = "unknown"
+      else if ($3 ~ own && $3 != description) origin = "profile"
+      else origin = $1 == 1 ? "unknown" : "hand"
+    }
+    { had = has; number = $1; description = $3 }
+    END { print origin }')
+  if [ "${origin:-unknown}" = unknown ] && { has_complete_history || ! may_have_run; }; then origin=hand; fi
+  echo "${origin:-unknown}"
+}
+
+# added_security_groups DIRECTORY DEPLOYED: prints the security groups that the next version needs besides the rendered ones.
+added_security_groups() {
+  local group origin own=''
+  if lacks_security_group "$2"; then own=${security_group:-$NEW_SECURITY_GROUP}; fi
+  for group in $(grep -oE 'sg-[0-9a-f]+' <<< "$2" | select_rows id all "id!=${SECURITY_GROUPS//,/ }"); do
+    origin=profile
+    if [ "$group" != "$security_group" ]; then origin=$(origin_of "$1" "$group") || exit; fi
+    if [[ $origin = hand || ($origin = unknown && -z $SECURITY_GROUPS) ]]; then
+      plan_step "Keep the security group $group, which was added to the launch template $CLUSTER-$1 by hand."
+      echo "$group"
+    elif [ "$RULES" ]; then
+      own=${security_group:-$NEW_SECURITY_GROUP}
+    fi
+  done
+  echo "$own"
+}
+
+# next_profile DIRECTORY DEPLOYED DESCRIPTION: prints the instance profile of the next version. DEPLOYED is empty without a launch template.
+next_profile() {
+  local rendered origin
+  rendered=$(rendered_profile "$1")
+  case $2 in
+    '') echo "${rendered:-${has_session_role:+$SESSION_ROLE}}" && return ;;
+    "kafka-$CLUSTER") echo "${rendered:-$2}" && return ;;
+    None | "$rendered" | "kafka-$CLUSTER-broker-"*) echo "$rendered" && return ;;
+  esac
+  origin=$(origin_of "$1" "$2") || exit
+  if [ "$origin" = profile ] || { [ "$rendered" ] && replaces_profile "$2" "$rendered" "$3"; }; then
+    echo "$rendered"
+  else
+    plan_step "Keep the instance profile $2 in the launch template $CLUSTER-$1.${rendered:+ The nodes DO NOT START unless its role has the \
+permissions of $rendered.}"
+    echo "$2"
+  fi
+}
+
+# replaces_profile DEPLOYED RENDERED DESCRIPTION: the answer changes the plan, so this asks before the plan is printed.
+replaces_profile() {
+  local answer='' question="Replace the launch template's instance profile $1 with $2?"
+  if [[ -z $INSTANCE_PROFILE && $(recorded kept-profile "id=$1") ]]; then return 1; fi
+  # A job on a running cluster is not asked.
+  if has_option --yes || is_approved || { is_launched && [[ ! -t 0 || $3 =~ $OWN_VERSION ]]; }; then return 0; fi
+  if [ "$INSTANCE_PROFILE" ]; then plan_question "$question" && return; fi
+  if is_dry_run; then plan_step "Ask first: $question" && return; fi
+  printf '%s If not, you must give its role the policy in iam/. [y/N] ' "$question" >&2
+  read -r answer || log
+  if [[ $answer = [yY]* ]]; then return; fi
+  record_resource kept-profile "$1"
+  return 1
+}
+
+# These edit launch-template.json, which has one value on each line.
+with_profile() {
+  awk -v name="$1" '/^  "IamInstanceProfile"/, /}/ { next }
+    { print }
+    NR == 1 && name != "" { print "  \"IamInstanceProfile\": {\n    \"Name\": \"" name "\"\n  }," }'
+}
+
+# A network interface has its own list of security groups (EC2 API reference, RequestLaunchTemplateData).
+with_security_groups() {
+  local json anchor='^[{]' key=SecurityGroupIds
+  json=$(cat)
+  if [[ $json = *'"NetworkInterfaces": ['* ]]; then anchor='^ *"DeviceIndex":' key=Groups; fi
+  if [[ $json = *"\"$key\": ["* ]]; then anchor="^ *\"$key\":" key=''; fi
+  awk -v groups="$(xargs <<< "$1")" -v anchor="$anchor" -v key="$key" '{ print }
+    $0 ~ anchor && (count = split(groups, ids, " ")) {
+      match($0, /^ */); indent = RLENGTH ? substr($0, 1, RLENGTH) : "  "
+      if (key) print indent "\"" key "\": ["
+      for (i = 1; i <= count; i++) print indent "  \"" ids[i] "\"" (key && i == count ? "" : ",")
+      if (key) print indent "],"
+    }' <<< "$json"
+}
+
 # ==> backup-policy.sh <==
 # Creates and deletes the backup policy.
 # Without a permissions boundary, all clusters of the account share BACKUP_ROLE.
@@ -3586,13 +4247,15 @@ attach_volume() {
 planned_policy=''
 
 plan_backup() {
-  local policy deployed
+  local policy deployed wanted=$'State: ENABLED\nDays: '$BACKUP_DAYS
   local -x AWS_MAX_ATTEMPTS=2
   if [ -z "$BACKUP_TAG" ]; then plan_backup_removal; return; fi
   if policy=$(find_backup_policy 2> /dev/null | grep .) && deployed=$(aws dlm get-lifecycle-policy --policy-id "$policy" --output json \
     --query 'Policy.{State: State, Days: PolicyDetails.Schedules[0].RetainRule.Interval}' 2> /dev/null); then
     planned_policy=$policy
-    plan_change "Set the backup policy $policy to the profile's schedule" "$deployed" $'State: ENABLED\nDays: '"$BACKUP_DAYS"
+    if [ "$BOUNDARY$(list_changes "$deployed" "$wanted")" ]; then
+      plan_change "Set the backup policy $policy to the profile's schedule" "$deployed" "$wanted"
+    fi
     plan_backup_days "$(sed -n 's/.*"Days": \([0-9][0-9]*\).*/\1/p' <<< "$deployed")"
     plan_dependent_backups "Its backups follow the same schedule."
   else
@@ -3610,6 +4273,7 @@ plan_backup() {
 # end, so that the brokers still come up.
 make_backup() {
   if [ "$BACKUP_TAG" ]; then
+    record_resource backups "$BACKUP_TAG"
     (AWS_MAX_ATTEMPTS=2 update_backup_policy) 2> "$scratch/backup" ||
       backup_error=$(grep -m 1 . "$scratch/backup" || echo 'the AWS CLI failed')
   else
@@ -3652,15 +4316,15 @@ check_retention_kept() {
 
 find_backup_policy() { backup_policies "$CLUSTER" id; }
 
-# Skips the dlm calls if no volume is tagged for backup, so that no dlm permissions are needed.
+# Skips the dlm calls if the cluster has had no backups, so that no dlm permissions are needed.
 plan_backup_removal() {
   local policy region
-  if [ -z "$BACKUP_TAG$(volumes id backup!=None)" ]; then return; fi
+  if [ -z "$BACKUP_TAG$(volumes id backup!=None)$(recorded backups)" ]; then return; fi
   policy=$(AWS_MAX_ATTEMPTS=2 find_backup_policy) || plan_step "A backup policy may remain, because the policies could not be listed."
   plan_action delete "$policy" "Delete the backup policy $policy. Existing snapshots are kept, and no longer expire."
   if [ "$BOUNDARY" ]; then
     region=$(region_of "$BACKUP_ROLE") || exit
-    [ "$region" != "$REGION" ] || plan_action delete "$BACKUP_ROLE" "Delete the IAM role $BACKUP_ROLE and its policies."
+    [ "$region" != "$REGION" ] || plan_role_deletion "$BACKUP_ROLE" "kafka-$CLUSTER-$REGION"
   elif [ "$BACKUP_KEY_POLICY" ]; then
     plan_action delete "kafka-$CLUSTER-$REGION" "Delete the policy kafka-$CLUSTER-$REGION of the role $BACKUP_ROLE."
   fi
@@ -3669,7 +4333,7 @@ plan_backup_removal() {
 remove_backup() {
   local policy
   if is_planned delete "kafka-$CLUSTER-$REGION"; then ignore_error NoSuchEntity delete_role_policy $BACKUP_ROLE "kafka-$CLUSTER-$REGION"; fi
-  for policy in $(planned_ids delete policy-); do delete_backup_policy "$policy" || return; done
+  for policy in $(planned_ids delete policy-); do delete_backup_policy "$policy" && forget_resources backups || return; done
   if is_planned delete "$BACKUP_ROLE"; then delete_role "$BACKUP_ROLE" "kafka-$CLUSTER-$REGION"; fi
 }
 
@@ -3679,8 +4343,12 @@ remove_backup() {
 ##   Create what pasted user-data needs, and print what to select in the EC2 console. It never creates or changes a launch template, Auto
 ##   Scaling group or instance. Run it again once the instances exist, to check your settings, and to add DNS records, backups and alarms.
 ##   --blank-volumes allows a blank volume for each broker whose data volume is lost.
+##   It finishes its work, and then exits with status 1 if an instance has another broker's user-data, is in a zone or VPC in which it
+##   cannot work, or lacks its tags, its data volume's tags or its security group. Other mistakes are warnings.
 run_prepare() {
   take_lock
+  load_untagged
+  review_paste
   plan_launch_checks
   plan_preparation
   review_plan
@@ -3689,7 +4357,6 @@ run_prepare() {
   make_prerequisites
   make_volumes
   make_backup
-  create_ca
   ensure_ca_key
   if [ "$held" ]; then create_held_volumes; fi
   load_resources
@@ -3698,15 +4365,29 @@ run_prepare() {
   verify_preparation
   make_alarms
   check_backup_policy
-  if [ "$INSTANCES" ]; then review_pasted_settings; fi
-  if [ "$(missing_brokers)" ]; then
-    print_console_choices
-  elif [ "${has_mistakes-}" ]; then
+  print_mistakes
+  [ "$has_errors" ] || print_next_step
+  print_required_access
+  [ -z "$has_errors" ] || fail "the resources of $CLUSTER exist, but its instances cannot work. Fix the errors above, and run $self prepare again."
+}
+
+print_next_step() {
+  local returning='' new
+  # The launch template of these brokers would create a blank volume.
+  if [ -z "$CLAIMS" ]; then returning=$(nodes broker "broker=$(missing_brokers)" "broker=$(launched_brokers) $(all_volumes broker)" | xargs); fi
+  new=$(nodes broker "broker=$(missing_brokers)" "broker!=$returning" | xargs)
+  if [ "$new" ]; then print_console_choices "$new"; fi
+  if [ "$returning" ]; then
+    echo "Do not launch broker ${returning// /, } in the EC2 console: it has run before, and its launch template creates a blank data volume."
+    volumes broker,id "broker=$returning" | awk '{print "  Broker " $1 " has the data volume " $2 "."}'
+    echo "Run $self launch instead. It attaches a kept volume, and asks before it replaces a lost one."
+  elif [ "$new" ]; then
+    return
+  elif [ "$has_warnings" ]; then
     echo "The resources of $CLUSTER exist, but its next instance may fail. Fix the warnings above, and run $self prepare again."
   else
     echo "Prepared $CLUSTER. To check its brokers, run: $self status"
   fi
-  print_required_access
 }
 
 plan_preparation() {
@@ -3737,62 +4418,32 @@ verify_preparation() {
 
 have_data_volumes() {
   local missing
-  missing=$(nodes broker "broker!=$(volumes broker)" | xargs)
+  missing=$(brokers_without_volume)
   [ -z "$missing" ] || unmet "broker ${missing// /, } has no data volume"
 }
 
-# Warns about the mistakes in the console that would break a broker or its replacement.
-review_pasted_settings() {
-  local directory group
-  for directory in $(nodes directory | uniq); do review_template "$directory"; done
-  for group in $(instances group group!=None | sort -u); do review_group "$group"; done
-}
-
-# Sets `has_mistakes`.
-report_mistake() { log "Warning: $*" && has_mistakes=yes; }
-
-review_template() {
-  local template row type profile groups tag data place wanted_type
-  template=$(next_template "$(nodes broker "directory=$1" | first)")
-  row=${template:+$(describe_template $template "[LaunchTemplateName, LaunchTemplateData.[InstanceType, IamInstanceProfile.Name || IamInstanceProfile.Arn,
-    SecurityGroupIds[0] || NetworkInterfaces[0].Groups[0], TagSpecifications[].Tags[] | [?Key=='kafka-cluster'] | [0].Value, UserData]]" | tr '\n' ' ')}
-  if [ -z "$row" ]; then return; fi
-  read -r template type profile groups tag data <<< "$row"
-  place="in a new version of the launch template $template," wanted_type=$(nodes type "directory=$1" | first)
-  [ "$(decode_user_data <<< "$data" | tr -d '\r')" = "$(< "$1/user-data.yaml")" ] ||
-    report_mistake "$place paste ${self%/*}/$1/$USER_DATA_FILE. It has other user-data."
-  [ "$type" = "$wanted_type" ] || report_mistake "$place select the instance type $wanted_type, for which the heaps are sized."
-  [ "$tag" = "$CLUSTER" ] || report_mistake "$place add the tags of instances, by which this script finds them."
-  if [ "$profile" = None ] && grep -q '"IamInstanceProfile"' "$1/launch-template.json"; then report_mistake "$place select the instance profile."; fi
-  # A single instance can get its security group at launch.
-  if [[ $groups = None && $(instances id group!=None) ]]; then report_mistake "$place select the security group."; fi
-}
-
-review_group() {
-  local row minimum maximum checks suspended size=1 place="in the Auto Scaling group $1,"
-  row=$(describe_group "$1" '[MinSize, MaxSize, HealthCheckType, to_string(SuspendedProcesses)]')
-  if [ -z "$row" ]; then return; fi
-  read -r minimum maximum checks suspended <<< "$row"
-  if [ "$IDENTITY" = volume ]; then size=$(nodes broker | grep -c .); fi
-  [ "$minimum $maximum" = "$size $size" ] || report_mistake "$place the capacity is $minimum to $maximum. Set the minimum, desired and maximum capacity to $size."
-  [[ ! $checks =~ ELB|LATTICE ]] || report_mistake "$place use only EC2 health checks. A load balancer's check can terminate a broker that is starting."
-  [[ $suspended = *AZRebalance* ]] || report_mistake "$place suspend the process AZRebalance, which can terminate a healthy broker."
-}
-
+# print_console_choices BROKERS
 print_console_choices() {
-  local directory vpc subnets profile
+  local directory vpc subnets zones profile doubtful target=instance
+  if [ "$CLAIMS" ]; then target='instance or group'; fi
   vpc=$(find_vpc)
   echo "Prepared $CLUSTER. In the EC2 console of $REGION, select these. ${self%/*}/README.md has the other settings."
   echo "  VPC: $vpc"
   echo "  Security groups: ${SECURITY_GROUPS:-$security_group (kafka-$CLUSTER)}"
-  for directory in $(nodes directory "broker=$(missing_brokers)" | uniq); do
+  for directory in $(nodes directory "broker=$1" | uniq); do
     subnets=$(choose_subnets "directory=$directory")
-    profile=$(sed -n '/"IamInstanceProfile"/,/}/s/.*"Name": "\(.*\)".*/\1/p' "$directory/launch-template.json")
+    zones=$(nodes zone "directory=$directory" zone!=- | awk '!seen[$0]++' | xargs)
+    profile=$(rendered_profile "$directory")
     echo "  Launch template $CLUSTER-$directory"
     echo "    User data: ${self%/*}/$directory/$USER_DATA_FILE"
     echo "    Instance profile: ${profile:-${SESSION_ROLE:-none}}"
-    echo "    Subnets, for its instance or group: ${subnets//,/, }"
+    echo "    Subnets, for its $target: ${subnets//,/, }"
+    if [ "$zones" ]; then echo "    Their Availability Zones: ${zones// /, }"; fi
   done
+  doubtful=$(nodes broker "broker=$1" "broker=$(doubtful_brokers)" | xargs)
+  if [[ $doubtful && -z $CLAIMS ]]; then
+    echo "Warning: broker ${doubtful// /, } may have run before, and its launch template creates a blank data volume. If it has, see docs/recover.md instead."
+  fi
   if [[ $USER_DATA_FILE = *base64 ]]; then echo 'Select "User data has already been base64 encoded".'; fi
   if [ "$(instances id broker=None)" ]; then echo "Some instances have not attached a data volume yet, which takes a few minutes."; fi
   echo "Once all instances run, run $self prepare again.${WRITES_DNS:+ The brokers wait for the DNS records that it then writes.}"
@@ -3813,6 +4464,201 @@ print_required_access() {
     echo "Add ${self%/*}/$policy to the role of your instance profile $INSTANCE_PROFILE, with $ACCOUNT in place of any" \
       "ACCOUNT${PRIVATE_ZONE:+, and $dns_zone in place of ZONE}."
   done
+}
+
+# ==> paste.sh <==
+# Checks what was entered in the EC2 console.
+# An error is an instance that cannot work. A launch template or group that differs is a warning, because the manual runs `prepare` during changes.
+has_errors='' has_warnings=''
+report_error() { echo "Error: $*" >> "$scratch/mistakes" && has_errors=yes; }
+report_warning() { echo "Warning: $*" >> "$scratch/mistakes" && has_warnings=yes; }
+report_repair() { echo "  - $*" >> "$scratch/mistakes"; }
+
+print_mistakes() {
+  if [ ! -e "$scratch/mistakes" ]; then return; fi
+  sed "s/$NEW_SECURITY_GROUP/${security_group:-&}/" "$scratch/mistakes" >&2
+  rm "$scratch/mistakes"
+}
+
+# This runs before the plan, because a mistake can stop that. The findings are printed last in any case.
+review_paste() {
+  local cluster_vpc directory group broker instance disk
+  exit_hooks+=' print_mistakes'
+  cluster_vpc=$(find_vpc)
+  check_network
+  for directory in $(nodes directory | uniq); do review_template "$directory"; done
+  for group in $({ instances group && untagged group && documented_names; } | sort -u | grep -vx None); do review_group "$group"; done
+  while read -r broker instance disk; do
+    report_error "$instance lacks the cluster's tags, by which this script and the nodes' policy find it. Add the tags as an administrator:" \
+      "$(tagging_command "$broker" "$instance" "$disk")"
+  done < <(untagged broker,id,disk && { has_shared_template || instances broker,id,disk broker=None; })
+  for instance in $(instances id "broker=$BROKERS None"); do review_instance "$instance" "$(instances broker "id=$instance")"; done
+}
+
+review_template() {
+  local template row type profile groups tag id_tag broker_tag data place broker wanted
+  local tags="TagSpecifications[?ResourceType=='instance'].Tags[] | [?Key=="
+  broker=$(nodes broker "directory=$1" | first)
+  template=$(next_template "$broker")
+  row=${template:+$(describe_template $template "[LaunchTemplateName, LaunchTemplateData.[InstanceType, IamInstanceProfile.Name || IamInstanceProfile.Arn,
+    join(',', SecurityGroupIds || NetworkInterfaces[0].Groups || ['None']), $tags'kafka-cluster'] | [0].Value, $tags'kafka-cluster-id'] | [0].Value,
+    $tags'kafka-broker-id'] | [0].Value, UserData]]" | tr '\n' '\t')}
+  if [ -z "$row" ]; then return; fi
+  IFS=$'\t' read -r template type profile groups tag id_tag broker_tag data <<< "$row"
+  place="in a new version of the launch template $template,"
+  [ "$(decode_user_data <<< "$data" | tr -d '\r')" = "$(< "$1/user-data.yaml")" ] ||
+    report_warning "$place paste ${self%/*}/$1/$USER_DATA_FILE. It has other user-data."
+  [ "$type" = "$(node "$broker" type)" ] || report_warning "$place select the instance type $(node "$broker" type), for which the heaps are sized."
+  if has_shared_template; then broker_tag=$broker; fi
+  [[ $tag = "$CLUSTER" && $id_tag = "${CLUSTER_ID:-None}" && $broker_tag = "$broker" ]] ||
+    report_warning "$place add the tags of instances as in ${self%/*}/README.md, by which this script finds them."
+  wanted=$(rendered_profile "$1")
+  [[ -z $wanted || ${profile##*/} = "$wanted" ]] || report_warning "$place select $wanted as the instance profile."
+  # A single instance can get its security group at launch.
+  if [[ $NEEDS_OWN_GROUP$(instances id group!=None) && $(missing_security_groups "$groups") ]]; then
+    report_warning "$place select $(missing_security_groups "$groups") as a security group."
+  fi
+}
+
+# missing_security_groups GROUPS
+missing_security_groups() { tr , '\n' <<< "${SECURITY_GROUPS:-${security_group:-kafka-$CLUSTER}}" | select_rows id all "id!=${1//,/ }" | xargs; }
+
+review_group() {
+  local row minimum maximum checks least most subnets suspended brokers=$BROKERS size=1 wanted place="in the Auto Scaling group $1,"
+  row=$(or_skip 'Auto Scaling groups' describe_group "$1" "[MinSize, MaxSize, HealthCheckType, InstanceMaintenancePolicy.MinHealthyPercentage,
+    InstanceMaintenancePolicy.MaxHealthyPercentage, VPCZoneIdentifier || 'None', to_string(SuspendedProcesses)]")
+  if [ -z "$row" ]; then return; fi
+  IFS=$'\t' read -r minimum maximum checks least most subnets suspended <<< "$row"
+  if [ "$IDENTITY" = volume ]; then size=$(nodes broker | grep -c .); else brokers="$(instances broker "group=$1") ${1#"$CLUSTER"-broker-}"; fi
+  [ "$minimum $maximum" = "$size $size" ] || report_warning "$place the capacity is $minimum to $maximum. Set the minimum, desired and maximum capacity to $size."
+  [[ ! $checks =~ ELB|LATTICE ]] || report_warning "$place use only EC2 health checks. A load balancer's check can terminate a broker that is starting."
+  [[ $suspended = *AZRebalance* ]] || report_warning "$place suspend the process AZRebalance, which can terminate a healthy broker."
+  wanted=$(((size - 1) * 100 / size))
+  [ "$least $most" = "$wanted 100" ] || report_warning "$place set the instance maintenance policy \"Terminate and launch\", with $wanted% to 100%" \
+    "healthy. A replacement must wait for its volume, one at a time. An AWS CLI from before 2024 cannot read this setting."
+  review_subnets "$place" "$subnets" "$(nodes broker "broker=$brokers")"
+}
+
+# review_subnets PLACE SUBNETS BROKERS: a volume can be attached only in its own zone.
+review_subnets() {
+  local zones usable surplus lacking
+  zones=$(nodes zone "broker=$3" zone!=-)
+  if [[ -z $zones || $2 = None ]]; then return; fi
+  usable=$(list_subnets "$cluster_vpc" id,zone "id=${2//,/ }" "zone=$zones")
+  surplus=$(tr , '\n' <<< "$2" | select_rows id all "id!=$usable" | xargs)
+  lacking=$(nodes zone "broker=$3" "zone!=$usable" | sort -u | xargs)
+  if [ "$surplus" ]; then report_warning "$1 remove the subnet $surplus. It is outside $cluster_vpc or the brokers' zones, so an instance there cannot work."; fi
+  if [ "$lacking" ]; then report_warning "$1 add a subnet in $lacking, such as $(choose_subnets "zone=$lacking")."; fi
+}
+
+# review_instance INSTANCE BROKER: BROKER is None until an instance of a shared launch template has attached a volume.
+review_instance() {
+  local vpc zone expected
+  review_user_data "$1" "$2"
+  review_volume_tags "$1" "$2"
+  read -r vpc zone <<< "$(instances vpc,zone "id=$1")"
+  expected=$(node "$2" zone)
+  if [[ $vpc != "$cluster_vpc" && $vpc != None ]] && ! resolves_host_names "$vpc"; then
+    report_error "$1 is in $vpc, but the cluster's hosted zone is in $cluster_vpc. To move the whole cluster, set network.vpc and render. Otherwise:"
+    report_replacement "$1" "$2" keep
+    return
+  fi
+  if lacks_volume_in_zone "$1" "$2"; then
+    report_error "$1 is in $zone, where no data volume is free for it."
+    report_replacement "$1" "$2" keep
+  elif [ "${expected:-$zone}" != "$zone" ]; then
+    report_warning "$1 of broker $2 is in $zone, not in $expected, so one zone may hold several replicas. To move it:"
+    report_replacement "$1" "$2" blank
+  fi
+  review_security_groups "$1"
+}
+
+lacks_volume_in_zone() {
+  if [ "$2" = None ]; then
+    [[ $(missing_brokers) && $(stray_instances) = *"$1"* ]]
+  else
+    [[ $CLAIMS && $(instances id "id=$1" disk=None "zone!=$(data_zone "$2")") ]]
+  fi
+}
+
+review_user_data() {
+  local data actual broker=${2/None/${BROKERS%% *}} others
+  data=$(or_skip user-data print_marked_user_data "$1")
+  if [ -z "$data" ]; then return; fi
+  actual=$(user_data_broker <<< "$data")
+  others=$(instances id "broker=$2" broker!=None "id!=$1" | xargs)
+  if ! grep -aq '^# kafka-cloud-init: ' <<< "$data"; then
+    report_warning "$1 does not have the rendered user-data, or it was encoded twice. If its broker does not start:"
+    report_replacement "$1" "$2" keep
+  elif ! is_own_user_data <<< "$data"; then
+    report_error "$1 has the user-data of another cluster."
+    report_replacement "$1" "$2" blank
+  elif [[ $actual && $2 != None && $actual != "$2" && $others ]]; then
+    report_error "$1 has the user-data of broker $actual, but the tag of broker $2. Run: $(tagging_command "$actual" "$1" "$(instances disk "id=$1")")"
+  elif [[ $actual && $2 != None && $actual != "$2" ]]; then
+    report_error "$1 should be broker $2, but has the user-data of broker $actual, and runs as that broker. A new template version does not change it."
+    report_replacement "$1" "$2" blank
+  elif [[ $others && $(instances launched,id "broker=$2" | sort | first) != *"$1" ]]; then
+    report_error "$1 has the user-data and the tag of broker $2, and $others has that tag too. If $1 is the surplus instance:"
+    report_termination "$1" blank
+    report_repair "Launch each missing broker from its own launch template."
+  elif [[ $data = *', launch '* ]] && ! is_user_data_current "$broker" "$(instances type "id=$1")" <<< "$data"; then
+    report_warning "$1 has the user-data of an earlier render. To replace it and keep its data, run: $self roll"
+  fi
+}
+
+# The last line tells empty user-data from a denied request.
+print_marked_user_data() { user_data "$1" && echo '#'; }
+
+# A launch template tags the volume that it creates only if its tags also apply to volumes.
+review_volume_tags() {
+  local disk
+  disk=$(instances disk "id=$1" "disk!=None $(all_volumes id)")
+  if [[ -z $disk || $CLAIMS ]]; then return; fi
+  # check_unlisted_volumes reports a volume that is deleted with its instance.
+  disk=$(aws ec2 describe-volumes --filters "Name=volume-id,Values=$disk" --query 'Volumes[?!(Attachments[0].DeleteOnTermination)].[VolumeId]')
+  if [ "$disk" ]; then report_error "the data volume $disk lacks its tags, so it would be neither backed up nor reused. Run: $(tagging_command "$2" "$1" "$disk")"; fi
+}
+
+# A security group of the user's own can do the same job, so that is only a warning.
+review_security_groups() {
+  local groups missing own port=${BOOTSTRAP_SERVERS##*:} report=report_error
+  local admits="IpPermissions[?IpProtocol == '-1' || (FromPort <= \`$port\` && ToPort >= \`$port\`)]"
+  groups=$(instances security_groups "id=$1" security_groups!=None)
+  missing=$(missing_security_groups "$groups")
+  if [ -z "$missing" ]; then return; fi
+  # A VPC's default group starts with a rule that admits only its members (Amazon VPC user guide, "Default security groups").
+  own=${groups:+$(aws ec2 describe-security-groups --group-ids ${groups//,/ } \
+    --query "SecurityGroups[?$admits.IpRanges[] || (GroupName != 'default' ${RULES:+&& $admits})].[GroupId]")}
+  if [ "$own" ]; then report=report_warning; fi
+  $report "$1 lacks the security group $missing. Run:" \
+    "aws ec2 modify-instance-attribute --region $REGION --instance-id $1 --groups" ${groups//,/ } "${missing/#kafka-*/$NEW_SECURITY_GROUP}"
+}
+
+# report_replacement INSTANCE BROKER VOLUME: VOLUME is `keep`, or `blank` if the broker cannot use the volume that this instance has created.
+report_replacement() {
+  local subnet
+  report_repair "Fix any warning above about its launch template or group."
+  report_termination "$1" "$3"
+  if [ "$(instances id "id=$1" group!=None)" ]; then
+    report_repair "Wait for its Auto Scaling group to launch a new instance."
+  elif [[ $3 = keep || $CLAIMS ]]; then
+    report_repair "Launch a new instance with the same data volume: $self launch"
+  else
+    subnet=$(choose_subnets "broker=$2")
+    report_repair "Launch a new instance in $subnet, from the latest version of $CLUSTER-$(node "$2" directory). It creates a blank volume."
+  fi
+}
+
+# report_termination INSTANCE VOLUME
+report_termination() {
+  local disk
+  disk=$(instances disk "id=$1" disk!=None)
+  report_repair "If clients use the cluster, make sure that all other brokers are in sync. Terminate the instance:" \
+    "aws ec2 terminate-instances --region $REGION --instance-ids $1"
+  if [[ $2 = keep || $CLAIMS || -z $disk ]]; then return; fi
+  report_repair "Set its data volume aside, and delete it once you know that no records are missing:" \
+    "aws ec2 delete-tags --region $REGION --resources $disk --tags Key=kafka-broker-id Key=kafka-backup"
 }
 
 # ==> backup-tags.sh <==
@@ -3892,6 +4738,7 @@ upload_bundle() {
 
 plan_bundle_removal() {
   local bundle_parameters
+  BUNDLE_PATH=${BUNDLE_PATH:-$(recorded bundle)}
   bundle_parameters=$(list_bundles | xargs)
   plan_action delete "$bundle_parameters" "Delete the parameters that hold the bundles: $bundle_parameters."
 }
@@ -3909,17 +4756,130 @@ is_bundle_uploaded() {
     unmet "Parameter Store does not list all parts of $(bundle_name)"
 }
 
+# ==> zones.sh <==
+# Finds and creates the hosted zone of the host names.
+# The zone and the brokers' VPC, once they are known, and what the plan does to the zone: `create`, `associate` or nothing.
+dns_zone='' dns_vpc='' zone_action=''
+ZONE_DOMAIN=${PRIVATE_ZONE:-$DOMAIN}
+# The comment tells whose the zone is.
+ZONE_COMMENT="Created by kafka-cloud-init for $CLUSTER"
+
+# Sets `dns_vpc`, `dns_zone` and the zone's details.
+load_hosted_zone() {
+  if [ "$HOSTED_ZONE" ]; then
+    dns_zone=$HOSTED_ZONE
+    dns_vpc=$(find_vpc) || exit
+  else
+    load_private_zone
+  fi
+  load_zone_details
+}
+
+# Sets `dns_vpc`, and `dns_zone` to its private hosted zone for the brokers' domain, if there is one.
+load_private_zone() {
+  dns_vpc=$(instances vpc | first)
+  if [[ -z $dns_vpc || $(recorded vpc) ]]; then dns_vpc=$(find_vpc) || exit; fi
+  dns_zone=$(zones_of_vpc | select_rows 'name id' id "name=$ZONE_DOMAIN.") || exit
+  dns_zone=${dns_zone##*/}
+}
+
+# Sets `zone_name`, `zone_vpcs` (None for a public zone) and `zone_comment`. They are empty if `dns_zone` is gone, or may not be read.
+load_zone_details() {
+  local row
+  row=${dns_zone:+$(or_empty "NoSuchHostedZone|$DENIED" aws route53 get-hosted-zone --id "$dns_zone" \
+    --query "[HostedZone.Name, join(',', VPCs[].VPCId || ['None']), HostedZone.Config.Comment]")} || exit
+  read -r zone_name zone_vpcs zone_comment <<< "$row"
+  zone_name=${zone_name%.}
+}
+
+# Prints "NAME ID" for each private hosted zone of `dns_vpc`. The AWS CLI has no paginator for this call (github.com/boto/botocore/issues/3772).
+zones_of_vpc() {
+  local page token=''
+  until [ "$token" = None ]; do
+    page=$(explaining_shared_vpc aws route53 list-hosted-zones-by-vpc --vpc-id "$dns_vpc" --vpc-region "$REGION" ${token:+--next-token "$token"} \
+      --query '[[[NextToken]], HostedZoneSummaries[].[Name, HostedZoneId]][]') || return
+    token=$(first <<< "$page" | grep . || echo None)
+    sed 1d <<< "$page"
+  done
+}
+
+# resolves_host_names VPC: fails if the host names are in a private hosted zone that this VPC lacks.
+resolves_host_names() {
+  local dns_zone
+  [ "$PRIVATE_ZONE$HOSTED_ZONE$WRITES_DNS" ] || return 0
+  load_hosted_zone
+  [[ $zone_vpcs != vpc-* || $zone_vpcs = *"$1"* ]]
+}
+
+# Whether the plan creates a missing zone. Running brokers without one use other DNS records, which it would hide.
+creates_private_zone() {
+  if [ "$PRIVATE_ZONE" ]; then return; fi
+  [[ $DOMAIN && -z $SHARED_DOMAIN$INSTANCES$UNTAGGED ]] && [[ $name = prepare || $(recorded zone) ]]
+}
+
+# Route 53 rejects a second private zone of that name in the VPC (ConflictingDomainExists).
+create_private_zone() {
+  dns_zone=$(explaining_shared_vpc aws route53 create-hosted-zone --name "$ZONE_DOMAIN." --vpc "VPCRegion=$REGION,VPCId=$dns_vpc" \
+    --hosted-zone-config "PrivateZone=true,Comment=$ZONE_COMMENT" --caller-reference "$CLUSTER-$(date +%s)" --query HostedZone.Id) || exit
+  dns_zone=${dns_zone##*/}
+  record_resource zone "$dns_zone"
+}
+
+# Route 53 rejects another account's VPC with InvalidVPCId (its API reference, CreateHostedZone).
+SHARED_VPC_ADVICE="Only the owner of a shared VPC can associate a private hosted zone with it. Create the zone in a VPC of your own account, have"
+SHARED_VPC_ADVICE+=" the owner associate it, and set route53.zone_id (docs/cluster-sh.md)."
+
+explaining_shared_vpc() {
+  local error status=0
+  { error=$("$@" 2>&1 >&3 3>&-) || status=$?; } 3>&1
+  if [ "$error" ]; then echo "$error" >&2; fi
+  if [[ $error =~ InvalidVPCId|NotAuthorizedException|not\ owned ]]; then log "$dns_vpc may belong to another account. $SHARED_VPC_ADVICE"; fi
+  return $status
+}
+
+# plan_zone_in_vpc DOMAIN: plans the consequences of a new private hosted zone in `dns_vpc`.
+plan_zone_in_vpc() {
+  local owner hidden
+  owner=$(aws ec2 describe-vpcs --vpc-ids "$dns_vpc" --query 'Vpcs[].[OwnerId]')
+  if [[ $owner = [0-9]* && $owner != "$ACCOUNT" ]]; then plan_step "Warning: $dns_vpc belongs to account $owner. $SHARED_VPC_ADVICE"; fi
+  hidden=$(hidden_records "$1")
+  if [ -z "$hidden" ]; then return; fi
+  plan_step "The hosted zone $1 will HIDE $(grep -c . <<< "$hidden") existing DNS name(s) from all of $dns_vpc, such as" \
+    "$(sed -n 1,10p <<< "$hidden" | paste -sd ' ' -). To keep them, change nodes.host, or set route53.zone_id to their zone."
+  plan_question "Hide these DNS records?"
+}
+
+# hidden_records DOMAIN: the most specific private zone answers alone (Route 53 developer guide, "Considerations when working with a private
+# hosted zone"). This can search only the account's own zones.
+hidden_records() {
+  local private public domain zone own=''
+  private=$(or_skip 'hidden DNS records' zones_of_vpc) || exit
+  public=$(or_skip 'hidden DNS records' aws route53 list-hosted-zones --query 'HostedZones[?!(Config.PrivateZone)].[Name, Id]') || exit
+  if may_have_run; then own=$(host_names); fi
+  printf '%s\n' "$private" "$public" | while read -r domain zone; do
+    if [[ -z $zone || .$1. != *".${domain%.}." ]]; then continue; fi
+    or_skip 'hidden DNS records' or_empty NoSuchHostedZone aws route53 list-resource-record-sets --hosted-zone-id "$zone" \
+      --query "ResourceRecordSets[?(Name == '$1.' || ends_with(Name, '.$1.')) && !(Name == '$domain' && contains(['NS', 'SOA'], Type))].[Name]" || exit
+  done | sed 's/[.]$//; s/^\\052/*/' | sort -u | select_rows host all "host!=$own $(recorded placeholder)"
+}
+
+# For the zone that a stack or module creates. Terraform can get its VPC from a variable, which this script does not know.
+plan_tracked_zone() {
+  local existing
+  dns_vpc=$(find_vpc 2> /dev/null) || return 0
+  existing=$(or_skip 'hidden DNS records' zones_of_vpc | select_rows 'name id' id "name=$PRIVATE_ZONE.")
+  [ "$existing" ] || plan_zone_in_vpc "$PRIVATE_ZONE"
+}
+
 # ==> dns.sh <==
 # Writes the brokers' DNS records.
 # The addresses that update_dns has last written.
 published=''
-# The hosted zone of the host names, once it is known.
-dns_zone=''
 # The address of a host name until its node starts. It is reserved for documentation (RFC 5737).
 PLACEHOLDER_ADDRESS=192.0.2.1
 
-# Prints the brokers' host names as Route 53 lists them.
-host_names() { nodes host | tr '[:upper:]' '[:lower:]'; }
+# host_names [CONDITION]: prints the brokers' host names as Route 53 lists them.
+host_names() { nodes host "$@" | tr '[:upper:]' '[:lower:]'; }
 
 # address_records ZONE [CONDITION]: prints "HOST TTL ADDRESS" for each A record. Route 53 lists a * as \052.
 address_records() {
@@ -3933,13 +4893,13 @@ plan_dns() {
   local broker host old='' new
   if [ -z "$WRITES_DNS" ]; then return; fi
   load_private_zone
-  if [ -z "$dns_zone" ]; then
+  if [ -z "$dns_zone$zone_action" ]; then
     plan_action overwrite "$(nodes host)" "Print the DNS records for $(nodes host), or ask to create a private hosted zone for them."
     return
   fi
   for broker in $BROKERS; do
     host=$(node "$broker" host)
-    old=$(dns_record "$host")
+    old=${dns_zone:+$(dns_record "$host")}
     new=$(instances address "broker=$broker" "broker!=$1" | first)
     if [[ ($new && $new = "$old") || (-z $new && $name = prepare) ]]; then continue; fi
     plan_action overwrite "$host" "Set the DNS record $host: ${old:-none} → ${new:-the address of the new instance}."
@@ -3949,25 +4909,17 @@ plan_dns() {
 
 # plan_takeover BROKER ADDRESS: asks if the broker's host name resolves to something else.
 plan_takeover() {
+  local host
+  host=$(host_names "broker=$1")
+  if [ "$2" = "$PLACEHOLDER_ADDRESS" ] && is_reserved_by_other "$host"; then fail "$(describe_reservation "$host")"; fi
   if [[ -z $2 || $2 = "$PLACEHOLDER_ADDRESS" ]] || is_own_address "$2"; then return; fi
   plan_step "$(node "$1" host) does not point to this cluster. Clients that use that name for $2 will connect to broker $1 instead."
   plan_question "Overwrite the DNS record $(node "$1" host)?"
 }
 
-# is_own_address ADDRESS: whether an instance of the cluster has it, or may have had it. EC2 forgets the address of a terminated instance,
-# so that is any unused address of the VPC, if the cluster has been launched.
-is_own_address() {
-  local blocks users
-  [[ $1 != *' '* ]] || return
-  if [ "$(instances id "address=$1")" ]; then return; fi
-  has_volumes_or_instances || has_deployed_from_here || return
-  blocks=$(vpc_cidr_blocks "$dns_vpc") || exit
-  is_in_blocks "$1" "$blocks" || return
-  # dns_record has looked at the primary addresses of instances, but not at others, such as those of load balancers and pods.
-  users=$(aws ec2 describe-network-interfaces --filters "Name=vpc-id,Values=$dns_vpc" --query "NetworkInterfaces[?
-    contains(PrivateIpAddresses[].PrivateIpAddress, '$1') && !(Attachment.InstanceId && PrivateIpAddress == '$1') &&
-    !(TagSet[?Key=='kafka-cluster' && Value=='$CLUSTER'])].[NetworkInterfaceId]") || exit
-  [ -z "$users" ]
+describe_reservation() {
+  echo "another cluster has reserved $1 in the hosted zone $dns_zone. Change nodes.host, and render again. If no cluster needs that" \
+    "DNS record, delete it."
 }
 
 # is_in_blocks ADDRESS CIDR_BLOCKS
@@ -3976,15 +4928,6 @@ is_in_blocks() {
     NR == 1 { address = number }
     NR > 1 && number <= address && address < number + 2 ^ (32 - $5) { is_inside = 1 }
     END { exit !is_inside }'
-}
-
-# Sets `dns_vpc` to the brokers' VPC, and `dns_zone` to its private hosted zone for their domain, if there is one.
-load_private_zone() {
-  dns_vpc=$(instances vpc | first)
-  dns_vpc=${dns_vpc:-$(find_vpc)} || exit
-  dns_zone=$(aws route53 list-hosted-zones-by-vpc --vpc-id "$dns_vpc" --vpc-region "$REGION" \
-    --query "HostedZoneSummaries[?Name=='${PRIVATE_ZONE:-$DOMAIN}.'].[HostedZoneId]") || exit
-  dns_zone=${dns_zone##*/}
 }
 
 # Writes the planned A records to the private hosted zone, or prints them if there is no zone.
@@ -4000,17 +4943,6 @@ update_dns() {
     if [ "$dns_zone" ]; then write_record "$(node "$broker" host)" "$address"; else log "  $(node "$broker" host) A $address"; fi
   done <<< "$addresses"
   published=$addresses
-}
-
-# Whether a missing zone is created unasked. Running brokers without one use other DNS records, which it would hide.
-creates_private_zone() { [[ $PRIVATE_ZONE || ($name = prepare && $DOMAIN && -z $SHARED_DOMAIN$INSTANCES) ]]; }
-
-# The comment tells `delete` whose the zone is. Route 53 rejects a second private zone of that name in the VPC (ConflictingDomainExists).
-ZONE_COMMENT="Created by kafka-cloud-init for $CLUSTER"
-create_private_zone() {
-  dns_zone=$(aws route53 create-hosted-zone --name "${PRIVATE_ZONE:-$DOMAIN}." --vpc "VPCRegion=$REGION,VPCId=$dns_vpc" \
-    --hosted-zone-config "PrivateZone=true,Comment=$ZONE_COMMENT" --caller-reference "$CLUSTER-$(date +%s)" --query HostedZone.Id) || exit
-  dns_zone=${dns_zone##*/}
 }
 
 wants_private_zone() {
@@ -4066,11 +4998,11 @@ plan_alarms() {
     # An interrupted `deploy` can leave a stack whose change set was never executed.
     '' | REVIEW_IN_PROGRESS)
       # The user may have deployed them under another name.
-      existing=$(aws cloudwatch describe-alarms --alarm-names "${ALARMS%% *}" --query 'MetricAlarms[].[AlarmName]')
+      existing=$(or_empty "$DENIED" aws cloudwatch describe-alarms --alarm-names "${ALARMS%% *}" --query 'MetricAlarms[].[AlarmName]')
       if [ "$existing" ]; then return; fi
       if (($(wc -c < alarms.yaml) > 51200)); then
         plan_step "Create no alarms, because their template needs an S3 bucket. Once the brokers are up, run:" \
-          "aws cloudformation deploy --region $REGION --stack-name $ALARM_STACK --template-file ${self%/*}/alarms.yaml --s3-bucket BUCKET"
+          "$(alarm_deployment_command) --s3-bucket BUCKET"
         return
       fi
       # If the alarms were added to the profile later, older instances send no metrics, which would fire them.
@@ -4086,10 +5018,17 @@ plan_alarms() {
   esac
 }
 
+alarm_deployment_command() { echo "aws cloudformation deploy --region $REGION --stack-name $ALARM_STACK --template-file ${self%/*}/alarms.yaml"; }
+
 make_alarms() {
-  local email advice="All else is done. Read the stack's events in the CloudFormation console, delete it, and run $self $name again."
+  local email error advice="All else is done. Read the stack's events in the CloudFormation console, delete it, and run $self $name again."
   if [ -z "$alarm_action" ]; then return; fi
-  if [ "$alarm_action" = create ]; then create_alarm_stack > /dev/null || fail "could not create the stack $ALARM_STACK. $advice"; fi
+  if [ "$alarm_action" = create ] && ! error=$(create_alarm_stack 2>&1 > /dev/null); then
+    log "$error"
+    [[ $error =~ $DENIED ]] || fail "could not create the stack $ALARM_STACK. $advice"
+    log "Warning: the cluster has NO ALARMS, because AWS denied their stack. An administrator must run: $(alarm_deployment_command)"
+    return
+  fi
   aws cloudformation wait stack-create-complete --stack-name "$ALARM_STACK" || fail "the stack $ALARM_STACK has no alarms. $advice"
   email=$(sed -n 's/.*Protocol: email, Endpoint: \(.*\)}]$/\1/p' alarms.yaml)
   if [ "$email" ]; then
@@ -4104,6 +5043,11 @@ plan_alarm_removal() {
   can_read_alarm_stack || return 0
   status=$(alarm_stack_status)
   if [ "$status" ]; then plan_action delete "$ALARM_STACK" "Delete the stack $ALARM_STACK, with the alarms."; fi
+}
+
+remove_alarms() {
+  is_planned delete "$ALARM_STACK" || return 0
+  or_leave_to_administrator "aws cloudformation delete-stack --region $REGION --stack-name $ALARM_STACK" delete_alarm_stack
 }
 
 # ==> health.sh <==
@@ -4159,6 +5103,8 @@ report_boot_errors() {
     is_new "$instance" || continue
     text=$(print_boot_error "$instance")
     if [ "$text" ]; then log_once "Broker ${broker/None/without an ID} ($instance) is retrying: $text"; fi
+    # The nodes' policy selects the key by its alias (KMS developer guide, "ABAC for AWS KMS").
+    if [[ $text = *'could not read the CA parameter'* ]]; then log_once "That is normal for five minutes after the CA's KMS key was created."; fi
   done
   report_launch_errors
   stuck_volume_advice "$BROKERS" | while read -r text; do log_once "$text"; done
@@ -4328,6 +5274,7 @@ run_status() {
   local broker running instance suspended group problems=''
   load_resources
   if [ "$(instances id stopped=yes)" ]; then instances broker,id,state && check_not_stopped; fi
+  if [ "$(missing_brokers)" ]; then load_untagged; fi
   running=$(instances id state=running "broker=$BROKERS")
   if [ "$running" ] && has_agent $running; then all_online=yes; fi
   create_reply_key
@@ -4342,6 +5289,8 @@ run_status() {
   advise_on_blocked_clients
   warn_of_missing_fixes
   print_unclaimed_instances
+  if [ "$UNTAGGED" ]; then report_untagged 2>&1; fi
+  advise_on_cluster_id
   report_launch_errors
   suspended=$(suspended_groups)
   for group in $suspended; do
@@ -4459,7 +5408,9 @@ advise_on_disks() {
 }
 
 advise_on_missing_instance() {
-  if [ "$(stray_instances)" ]; then
+  if [ "$(untagged id "broker=$1 None")" ]; then
+    echo "Its instance lacks the cluster's tags. Add them as shown below"
+  elif [ "$(stray_instances)" ]; then
     echo "It needs an instance in $(data_zone "$1"). Terminate the instance that is in the wrong zone, as shown below"
   elif [ "$NEEDS_OWN_GROUP" ]; then
     echo "Check the capacity and the activity history of your Auto Scaling group. If there is no group yet, run $self launch"
@@ -5184,7 +6135,7 @@ choose_backup() {
     END { print last }' <<< "$listed")
   read -r time fits requires <<< "$chosen"
   # Set-aside volumes are a backup only once, and a repeated command must not fall back to older data.
-  if [ "$time" != "$1" ] && grep -qsxF "restored $1" launched-in; then
+  if [ "$time" != "$1" ] && has_recorded "restored $1"; then
     fail "the backup of $1 was already restored, and no longer exists. Run $self restore to list the backups."
   fi
   [ "$time" ] || fail "no backup up to $1 includes all brokers. Run $self restore to list the backups."
@@ -5316,7 +6267,7 @@ check_restore() {
   check_not_suspended None
   check_can_terminate "$(instances id "id=$stale" "broker!=$BROKERS")"
   load_deployment
-  check_ca_exists
+  check_ca_exists restored
 }
 
 restore_zone() { { node "$1" zone && volumes zone "broker=$1" && restore_volumes zone "broker=$1"; } | first; }
@@ -5423,6 +6374,7 @@ tag_restored_volumes() {
   wait_until are_unlisted "$outdated"
   # The history must describe the restored data: a broker that it lists counts as lost if it has no volume.
   forget_lines '^up '
+  forget_lines '^maybe-up '
   forget_lines ' voters-added$'
   if [[ $STAGE && $fits = yes ]]; then remember "stage $STAGE started" && remember "stage $STAGE prepared"; fi
   if [[ $requires = during/* ]]; then forget_lines "^stage $STAGE done"; fi
@@ -5785,15 +6737,20 @@ run_delete() {
   local kept nothing="no cluster $CLUSTER was found in this account and region."
   if has_option --no-snapshot && ! has_option --and-data; then usage_error "--no-snapshot requires --and-data."; fi
   take_lock
-  [ "$(print_history)" ] || may_have_unrecorded_resources || fail "$nothing"
+  check_no_untagged
+  has_history || has_volumes_or_instances || may_have_unrecorded_resources || fail "$nothing"
   load_deployment
   if has_option --no-snapshot; then plan_ca_deletion; fi
   plan_destroy
+  if [[ $TRACKS_RESOURCES && $(recorded vpc) ]]; then
+    plan_step "Keep what was created for an earlier delivery method: $(recorded 'zone security-group role' | xargs). To delete that too," \
+      "restore the earlier delivery, render, and run $self delete first."
+  fi
   plan_dependent_backups "Its backups will stop."
   plan_termination
   plan_bundle_removal
   if has_option --and-data; then plan_data_deletion; else plan_kept_volumes; fi
-  [ "$(print_history)$(planned_ids delete '')" ] || fail "$nothing"
+  has_history || has_volumes_or_instances || [ "$(planned_ids delete '')" ] || fail "$nothing"
   review_plan confirm_name
   terminate_ungrouped_instances
   destroy "$terminated"
@@ -5808,6 +6765,7 @@ run_delete() {
     echo "Deleted $CLUSTER. Its data volumes are kept, but launch does not use those that are set aside. To list them, run $self restore."
   else
     echo "Deleted $CLUSTER. Its data volumes are kept, and $self launch will use them again."
+    if [ "$DATA_VOLUMES" ]; then log "They are still billed${STOPPED_COST:+, at up to $STOPPED_COST USD a month}. To delete them, run: $self delete --and-data"; fi
   fi
   if kept=$(load_snapshots && snapshots id | xargs) && [ "$kept" ]; then
     log "The cluster's snapshots are kept and still billed. $self restore lists them. To delete them, run:"
@@ -5815,30 +6773,22 @@ run_delete() {
   fi
 }
 
-# Launch steps by hand leave no history, but their resources have the cluster's ID. Some have only its name or its host names, so they
-# may be those of a cluster whose profile was copied.
-may_have_unrecorded_resources() {
-  local others
-  others=$(clusters_with_id kafka-cluster-id) || exit
-  [[ $CLUSTER_ID && -z $TRACKS_RESOURCES$others$(select_rows "$VOLUME_COLUMNS" id "cluster_id!=$OWN_IDS" <<< "$listed_volumes") ]]
-}
-
 # Sets `terminated`. Check termination protection first, because it does not stop Auto Scaling (EC2 user guide, "Change instance termination
 # protection").
 plan_termination() {
   local broker instance type group
   terminated=$(instances id | xargs)
+  check_can_terminate "$terminated"
+  instances broker,id,type | while read -r broker instance type; do
+    # A second run, or the next launch, must find the VPC without the instances.
+    if [[ $RULES && $(instances id "id=$instance" ${VPC:+"vpc=$VPC"}) ]]; then remember "network $(instances broker,zone,subnet "id=$instance")"; fi
+    plan_action terminate "$instance" "Terminate $instance ($type) of broker $broker."
+  done
   for group in $(instances group "group!=None $own_groups" | sort -u); do
     # The status is "Delete in progress" or None (Auto Scaling API reference, AutoScalingGroup).
     [ "$(describe_group "$group" '[Status]')" != None ] || fail "the Auto Scaling group $group was not created by this script, and would replace the" \
       "terminated instances. Delete it first: aws autoscaling delete-auto-scaling-group --region $REGION --force-delete" \
       "--auto-scaling-group-name $group"
-  done
-  check_can_terminate "$terminated"
-  instances broker,id,type | while read -r broker instance type; do
-    # A second run, or the next launch, must find the VPC without the instances.
-    if [ "$RULES" ]; then remember "network $(instances broker,zone,subnet "id=$instance")"; fi
-    plan_action terminate "$instance" "Terminate $instance ($type) of broker $broker."
   done
 }
 
@@ -5858,8 +6808,6 @@ are_terminated() {
     --query "Reservations[].Instances[?State.Name != 'terminated'][].[InstanceId]" | xargs) || exit
   [ -z "$remaining" ] || unmet "these instances are still shutting down: $remaining"
 }
-
-all_volumes() { volumes "$1" && restore_volumes "$1" "id!=$(volumes id)"; }
 
 plan_kept_volumes() {
   local broker volume size
@@ -5928,14 +6876,8 @@ delete_data() {
   done
   [ -z "$failed" ] || fail "could not delete$failed. Fix the error shown above, then run this command again."
   verify --advice "Run this command again for a new plan." have_no_volumes
-  if [ "$AUTHORITY_PARAMETER" ] && ! has_option --no-snapshot; then
-    log "The CA and its KMS key are kept, because a restore needs them. To delete them, run: $self delete --and-data --no-snapshot"
-    print_history | grep -E '^(stage|clients) ' > "$scratch/kept-history" || true
-    echo "$ACCOUNT $REGION" | cat - "$scratch/kept-history" > "$(history_file)"
-    return
-  fi
   delete_ca
-  rm -f launched-in prepared-in
+  end_history
 }
 
 # Returns only when every planned volume has a completed snapshot, except volumes that EBS reports as lost.
@@ -5953,6 +6895,98 @@ take_final_snapshots() {
   wait_for_snapshots "$pending" "no volume was deleted"
 }
 
+# ==> ca-removal.sh <==
+# Finds and deletes the CA and its KMS key, even if the profile no longer has them.
+# Do not change this text. It identifies existing KMS keys after their alias is deleted.
+KEY_DESCRIPTION="Authority of the Kafka cluster $CLUSTER"
+KEY_ALIAS=alias/kafka-$CLUSTER
+# What the plan deletes.
+own_ca_parameters='' own_ca_keys=''
+
+# ca_key_of PARAMETER: prints the KMS key that encrypts the CA, or nothing if there is no CA.
+ca_key_of() { aws ssm describe-parameters --parameter-filters "Key=Name,Values=$1" --query 'Parameters[].[KeyId]'; }
+
+# describe_key KEY FIELD
+describe_key() { or_empty 'NotFound|AccessDenied' aws kms describe-key --key-id "$1" --query "KeyMetadata.$2"; }
+
+# other_ca_owner PARAMETER [SHARED_KEY]: prints the other cluster that has created the CA, if a copied profile has kept security.authority_parameter.
+# The parameters of earlier versions have no description, so their KMS key decides, unless it is SHARED_KEY.
+other_ca_owner() {
+  local row key description prefix=${KEY_DESCRIPTION% *}
+  if [ "$1" = "/kafka-cloud-init/$CLUSTER" ]; then return; fi
+  row=$(aws ssm describe-parameters --parameter-filters "Key=Name,Values=$1" --query 'Parameters[].[KeyId, Description]') || exit
+  read -r key description <<< "$row"
+  if [[ $key && $key != "${2-}" && $description != "$prefix "* ]]; then
+    description=$(describe_key "$key" Description) || exit
+  fi
+  if [[ $description = "$prefix "* && $description != "$KEY_DESCRIPTION" ]]; then echo "${description##* }"; fi
+}
+
+plan_ca_deletion() {
+  local parameter key keys owner target=''
+  keys=$(recorded key)
+  for parameter in $AUTHORITY_PARAMETER $(recorded parameter "id!=$AUTHORITY_PARAMETER"); do
+    key=$(ca_key_of "$parameter")
+    owner=${key:+$(other_ca_owner "$parameter")}
+    if [ "$owner" ]; then
+      plan_step "Keep the CA in $parameter, which belongs to the cluster $owner."
+    elif [ "$key" ]; then
+      plan_action delete "$parameter" "Delete the certificate authority (CA) in the parameter $parameter."
+      own_ca_parameters+=" $parameter" keys+=" $key"
+    fi
+  done
+  if [ -z "$keys" ]; then return; fi
+  check_ca_unshared
+  if [[ $AUTHORITY_KEY = "$KEY_ALIAS" || $(recorded key) ]]; then target=$(describe_key "$KEY_ALIAS" KeyId); fi
+  for key in $(printf '%s\n' $keys $target | sort -u); do plan_key_deletion "$key"; done
+  if [ "$own_ca_keys" ] && { [[ -z $target && $AUTHORITY_KEY = "$KEY_ALIAS" ]] || is_planned delete "$target"; }; then
+    plan_action delete "$KEY_ALIAS" "Delete the KMS alias $KEY_ALIAS."
+  fi
+}
+
+# The parameter's name has no cluster ID, so all clusters of this name share the CA.
+check_ca_unshared() {
+  local foreign
+  load_snapshots
+  foreign=$({ select_rows "$VOLUME_COLUMNS" id "cluster_id!=$OWN_IDS" broker!=None <<< "$listed_volumes" && echo "$FOREIGN_SNAPSHOTS"; } | xargs)
+  [ -z "$foreign" ] || fail "another cluster named $CLUSTER may need the CA${own_ca_parameters:+ in$own_ca_parameters} for its data: $foreign." \
+    "To keep the CA, run this command without --no-snapshot."
+  if [ "$(snapshots id)" ]; then plan_step "The cluster's snapshots are kept, but the certificates and passwords in them need this CA."; fi
+}
+
+plan_key_deletion() {
+  local others
+  is_own_key "$1" || { plan_step "Keep the KMS key $1, which is not known to belong to this cluster." && return; }
+  # The security.kms_key of another cluster can name this key or its alias.
+  others=$(aws ssm describe-parameters --parameter-filters Key=Type,Values=SecureString \
+    --query "Parameters[?KeyId && (ends_with(KeyId, '${1##*:key/}') || ends_with(KeyId, '$KEY_ALIAS'))].[Name]" |
+    select_rows name all "name!=$own_ca_parameters" | xargs)
+  if [ "$others" ]; then plan_step "Keep the KMS key $1, which also encrypts $others." && return; fi
+  plan_action delete "$1" "Schedule the KMS key $1 for deletion in 30 days. It becomes unusable at once."
+  own_ca_keys+=" $1"
+}
+
+# Deletes the parameter last, because a rerun needs it to find the KMS key. The policy of a draft without `security` allows none of this.
+delete_ca() {
+  local key parameter
+  if is_planned delete "$KEY_ALIAS"; then
+    or_leave_to_administrator "aws kms delete-alias --region $REGION --alias-name $KEY_ALIAS" ignore_error NotFound delete_key_alias "$KEY_ALIAS"
+  fi
+  for key in $own_ca_keys; do
+    or_leave_to_administrator "aws kms schedule-key-deletion --region $REGION --key-id $key" \
+      ignore_error 'KMSInvalidState|NotFound' schedule_key_deletion "$key"
+  done
+  for parameter in $own_ca_parameters; do
+    or_leave_to_administrator "aws ssm delete-parameter --region $REGION --name $parameter" delete_parameter "$parameter"
+  done
+  if is_planned delete "$AUTHORITY_PARAMETER"; then verify is_ca_deleted; fi
+}
+
+is_ca_deleted() {
+  local key
+  { key=$(ca_key_of "$AUTHORITY_PARAMETER") && [ -z "$key" ]; } || unmet "Parameter Store still lists $AUTHORITY_PARAMETER"
+}
+
 # ==> no-ca-parameter.sh <==
 # Stands in for ca-parameter.sh, for a cluster without a CA in Parameter Store.
 require_ca() { :; }
@@ -5963,8 +6997,6 @@ plan_ca_key() { :; }
 ensure_ca_key() { :; }
 find_retained_key() { :; }
 enable_retained_key() { :; }
-plan_ca_deletion() { :; }
-delete_ca() { :; }
 
 # ==> no-topic-changes.sh <==
 # The command `topics`, for a profile without topics.
@@ -6015,7 +7047,7 @@ wait_for_brokers() {
 # A stage is one rollout of a change that needs several. Each row of STAGE_STEPS has a phase, the brokers on which the step runs (or
 # `local`), and a function with its arguments. The stage's progress is recorded in the file launched-in, where `render` reads it.
 # Files without a stage count as one that is done.
-is_stage() { [ -z "$STAGE" ] || grep -qsx "stage $STAGE $1" launched-in; }
+is_stage() { [ -z "$STAGE" ] || has_recorded "stage $STAGE $1"; }
 
 is_changing_quorum() { [ "$STAGE_ALTERS_QUORUM" ] && ! is_stage 'done'; }
 
@@ -6894,6 +7926,7 @@ show_help() {
   echo "  delete, restore and stop then ask. The others ask only if:"
   echo "  - the plan uses Terraform, gives a broker a blank volume, removes a broker, or starts an irreversible stage of a growth or migration;"
   echo "  - it can delete or repartition a topic's data, or overwrites a DNS record that does not point to the cluster;"
+  echo "  - it hides DNS records with a new hosted zone, replaces a deleted CA, or replaces your instance profile at the first launch;"
   echo "  - launch runs on a terminal, and a subnet has no outbound internet access;"
   echo "  - they cannot tell what is running, or whether it is yours;"
   echo "  - the files are not based on what is deployed, and can lose data or widen access, as with a shorter retention or a removed user."
@@ -6905,6 +7938,20 @@ show_help() {
 usage_error() {
   log "cluster.sh: $*"
   show_help "${usage:+$name}" >&2
+  exit 64
+}
+
+reject_command() {
+  local meant=''
+  case $name in
+    destroy | down | remove | rm | teardown | terminate) meant=delete ;;
+    create | deploy | up) meant=launch ;;
+    apply | restart | update | upgrade) meant=roll ;;
+    exec | ssh) meant=shell ;;
+  esac
+  log "cluster.sh: unknown command $name${meant:+. Did you mean $meant?}"
+  show_help | first >&2
+  log "commands: $(sed -n 's/^## \([a-z-][a-z-]*\).*/\1/p' "${0##*/}" | sort -u | xargs). For details, run $self --help"
   exit 64
 }
 
@@ -6920,7 +7967,7 @@ while (($#)); do
   if [ "$name" = shell ] && [ "$operands" ]; then break; fi
 done
 if [ -z "$name" ] || has_option --help || has_option -h; then show_help "$name" && exit; fi
-usage=$(grep -E "^## $name( |\$)" "${0##*/}") || usage_error "unknown command $name"
+usage=$(grep -E "^## $name( |\$)" "${0##*/}") || reject_command
 for option in $options; do
   [[ "$usage [--yes]" = *"[$option]"* ]] || usage_error "unknown option $option for $name"
 done

@@ -14,16 +14,16 @@ extension ClusterScript {
     var parts: [CommandFile] = [
       .head, .lock, .cli, .plan, .differences, .destructive, .account, .history, .resources, .checks, .setAside,
     ]
-    parts += [.classification, .neighbors, .requirements, .runningState, .olderFiles]
+    parts += [.classification, .preconditions, .neighbors, .requirements, .runningState, .olderFiles]
     parts += [.rendered, .launch, .lostVolumes, .earlierVolumes, .beforeLaunch, .publicAddresses, .vpc]
     parts +=
       [.untagged, .deployment] + self.parts(of: cluster.route) + [
-        .backupTags, .bundle, .dns, .alarmStack, .health,
+        .backupTags, .bundle, .zones, .dns, .alarmStack, .health,
       ]
     parts += [.connect, .users, .status, .fullDisk, .logs, .stop, .shell] + (hasUI ? [.ui] : [])
     parts += cluster.forwardedListener == nil ? [.noTunnel] : [.tunnel, .tunnelSessions]
     if hasUI || cluster.forwardedListener != nil { parts.append(.forward) }
-    parts += [.replace, .successor, .backups, .backupChoice, .restore, .roll, .move, .delete]
+    parts += [.replace, .successor, .backups, .backupChoice, .restore, .roll, .move, .delete, .caRemoval]
     if cluster.isSecured { parts.append(.renew) }
     parts +=
       cluster.security?.parameter != nil ? [.caParameter] : [.noCaParameter] + (cluster.isSecured ? [.caFile] : [])
@@ -50,7 +50,7 @@ extension ClusterScript {
     case .console, .pastedInstances, .pastedBrokerGroups, .pastedSharedGroup, .generatedGroups:
       [
         .awsCli, .launchTemplates, .securityGroup, .roles, .volumes, .groups, .pastedGroup, .hostedZone, .instances,
-        .backupPolicy, .prepare,
+        .dnsRemoval, .keptSettings, .backupPolicy, .prepare, .paste,
       ]
     }
   }

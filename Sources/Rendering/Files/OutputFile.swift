@@ -178,7 +178,8 @@ extension Rendering {
   /// Such a group uses the `AvailabilityZoneDistribution` setting, which requires an AWS CLI from November 2024 or
   /// later (Amazon EC2 Auto Scaling release notes).
   package var spreadsGroups: Bool {
-    cluster.delivers(.autoscaling) && cluster.nodeGroups.contains { $0.nodes.zones.count > 1 }
+    (cluster.delivers(.autoscaling) || cluster.route == .pastedSharedGroup)
+      && cluster.nodeGroups.contains { $0.nodes.zones.count > 1 }
   }
 
   /// The HTML page embeds user-data only if the cluster has at most this many launch templates.

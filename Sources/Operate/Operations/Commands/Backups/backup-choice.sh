@@ -11,7 +11,7 @@ choose_backup() {
     END { print last }' <<< "$listed")
   read -r time fits requires <<< "$chosen"
   # Set-aside volumes are a backup only once, and a repeated command must not fall back to older data.
-  if [ "$time" != "$1" ] && grep -qsxF "restored $1" launched-in; then
+  if [ "$time" != "$1" ] && has_recorded "restored $1"; then
     fail "the backup of $1 was already restored, and no longer exists. Run $self restore to list the backups."
   fi
   [ "$time" ] || fail "no backup up to $1 includes all brokers. Run $self restore to list the backups."

@@ -4,13 +4,15 @@
 planned_policy=''
 
 plan_backup() {
-  local policy deployed
+  local policy deployed wanted=$'State: ENABLED\nDays: '$BACKUP_DAYS
   local -x AWS_MAX_ATTEMPTS=2
   if [ -z "$BACKUP_TAG" ]; then plan_backup_removal; return; fi
   if policy=$(find_backup_policy 2> /dev/null | grep .) && deployed=$(aws dlm get-lifecycle-policy --policy-id "$policy" --output json \
     --query 'Policy.{State: State, Days: PolicyDetails.Schedules[0].RetainRule.Interval}' 2> /dev/null); then
     planned_policy=$policy
-    plan_change "Set the backup policy $policy to the profile's schedule" "$deployed" $'State: ENABLED\nDays: '"$BACKUP_DAYS"
+    if [ "$BOUNDARY$(list_changes "$deployed" "$wanted")" ]; then
+      plan_change "Set the backup policy $policy to the profile's schedule" "$deployed" "$wanted"
+    fi
     plan_backup_days "$(sed -n 's/.*"Days": \([0-9][0-9]*\).*/\1/p' <<< "$deployed")"
     plan_dependent_backups "Its backups follow the same schedule."
   else
@@ -28,6 +30,7 @@ plan_backup() {
 # end, so that the brokers still come up.
 make_backup() {
   if [ "$BACKUP_TAG" ]; then
+    record_resource backups "$BACKUP_TAG"
     (AWS_MAX_ATTEMPTS=2 update_backup_policy) 2> "$scratch/backup" ||
       backup_error=$(grep -m 1 . "$scratch/backup" || echo 'the AWS CLI failed')
   else
@@ -70,15 +73,15 @@ check_retention_kept() {
 
 find_backup_policy() { backup_policies "$CLUSTER" id; }
 
-# Skips the dlm calls if no volume is tagged for backup, so that no dlm permissions are needed.
+# Skips the dlm calls if the cluster has had no backups, so that no dlm permissions are needed.
 plan_backup_removal() {
   local policy region
-  if [ -z "$BACKUP_TAG$(volumes id backup!=None)" ]; then return; fi
+  if [ -z "$BACKUP_TAG$(volumes id backup!=None)$(recorded backups)" ]; then return; fi
   policy=$(AWS_MAX_ATTEMPTS=2 find_backup_policy) || plan_step "A backup policy may remain, because the policies could not be listed."
   plan_action delete "$policy" "Delete the backup policy $policy. Existing snapshots are kept, and no longer expire."
   if [ "$BOUNDARY" ]; then
     region=$(region_of "$BACKUP_ROLE") || exit
-    [ "$region" != "$REGION" ] || plan_action delete "$BACKUP_ROLE" "Delete the IAM role $BACKUP_ROLE and its policies."
+    [ "$region" != "$REGION" ] || plan_role_deletion "$BACKUP_ROLE" "kafka-$CLUSTER-$REGION"
   elif [ "$BACKUP_KEY_POLICY" ]; then
     plan_action delete "kafka-$CLUSTER-$REGION" "Delete the policy kafka-$CLUSTER-$REGION of the role $BACKUP_ROLE."
   fi
@@ -87,6 +90,6 @@ plan_backup_removal() {
 remove_backup() {
   local policy
   if is_planned delete "kafka-$CLUSTER-$REGION"; then ignore_error NoSuchEntity delete_role_policy $BACKUP_ROLE "kafka-$CLUSTER-$REGION"; fi
-  for policy in $(planned_ids delete policy-); do delete_backup_policy "$policy" || return; done
+  for policy in $(planned_ids delete policy-); do delete_backup_policy "$policy" && forget_resources backups || return; done
   if is_planned delete "$BACKUP_ROLE"; then delete_role "$BACKUP_ROLE" "kafka-$CLUSTER-$REGION"; fi
 }

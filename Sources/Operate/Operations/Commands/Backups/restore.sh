@@ -78,7 +78,7 @@ check_restore() {
   check_not_suspended None
   check_can_terminate "$(instances id "id=$stale" "broker!=$BROKERS")"
   load_deployment
-  check_ca_exists
+  check_ca_exists restored
 }
 
 restore_zone() { { node "$1" zone && volumes zone "broker=$1" && restore_volumes zone "broker=$1"; } | first; }
@@ -185,6 +185,7 @@ tag_restored_volumes() {
   wait_until are_unlisted "$outdated"
   # The history must describe the restored data: a broker that it lists counts as lost if it has no volume.
   forget_lines '^up '
+  forget_lines '^maybe-up '
   forget_lines ' voters-added$'
   if [[ $STAGE && $fits = yes ]]; then remember "stage $STAGE started" && remember "stage $STAGE prepared"; fi
   if [[ $requires = during/* ]]; then forget_lines "^stage $STAGE done"; fi

@@ -127,10 +127,15 @@ check_hosted_zone() {
   neighbors_records "$HOSTED_ZONE" "host=$(host_names)" | while read -r host cluster; do
     echo "error: $host points to the cluster $cluster, and a new node would overwrite that DNS record. Change nodes.host, and render again."
   done
-  if [ "$DATA_VOLUMES" ]; then return; fi
+  if is_launched; then return; fi
+  dns_zone=$HOSTED_ZONE
   # A cluster in another region or account can use the same hosted zone.
-  address_records "$HOSTED_ZONE" "host=$(host_names)" "address!=$PLACEHOLDER_ADDRESS" | while read -r host _ address; do
-    echo "warning: $host already resolves to $address. If another cluster uses that name, change nodes.host."
+  address_records "$HOSTED_ZONE" "host=$(host_names)" | while read -r host _ address; do
+    if [ "$address" != "$PLACEHOLDER_ADDRESS" ]; then
+      echo "warning: $host already resolves to $address. If another cluster uses that name, change nodes.host."
+    elif is_reserved_by_other "$host"; then
+      echo "error: $(describe_reservation "$host")"
+    fi
   done
 }
 

@@ -8,7 +8,7 @@ check_zones() {
     if [ -z "$CLAIMS$(node "$broker" subnet)" ]; then continue; fi
     if [ "${expected:-$zone}" = "$zone" ]; then continue; fi
     advice="see docs/recover.md to move the broker with $self relocate or $self restore"
-    is_launched || advice="if the cluster has never run, start over with $self delete --and-data"
+    may_have_run || advice="if the cluster has never run, start over with $self delete --and-data"
     fail "broker $broker is in $expected, but its data volume $volume is in $zone. Restore the previous zone in the profile, or $advice."
   done <<< "$1"
 }
@@ -52,6 +52,12 @@ plan_rebalancing() {
 
 # describe_group GROUP QUERY: prints nothing if the Auto Scaling group does not exist.
 describe_group() { aws autoscaling describe-auto-scaling-groups --auto-scaling-group-names "$1" --query "AutoScalingGroups[].$2"; }
+
+# tagged_groups FIELD: queries the Auto Scaling groups that have the cluster's tags, and are not being deleted.
+tagged_groups() {
+  or_skip 'Auto Scaling groups' aws autoscaling describe-auto-scaling-groups --query "AutoScalingGroups[?!Status &&
+    Tags[?Key=='kafka-cluster' && Value=='$CLUSTER'] && !(Tags[?Key=='kafka-cluster-id' && Value!='$CLUSTER_ID'])].[$1]"
+}
 
 # check_can_terminate INSTANCES: fails if any has termination protection. Otherwise EC2 would terminate only some of them (EC2 API
 # reference, TerminateInstances).

@@ -50,6 +50,8 @@ report_boot_errors() {
     is_new "$instance" || continue
     text=$(print_boot_error "$instance")
     if [ "$text" ]; then log_once "Broker ${broker/None/without an ID} ($instance) is retrying: $text"; fi
+    # The nodes' policy selects the key by its alias (KMS developer guide, "ABAC for AWS KMS").
+    if [[ $text = *'could not read the CA parameter'* ]]; then log_once "That is normal for five minutes after the CA's KMS key was created."; fi
   done
   report_launch_errors
   stuck_volume_advice "$BROKERS" | while read -r text; do log_once "$text"; done

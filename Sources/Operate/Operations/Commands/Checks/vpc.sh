@@ -1,4 +1,26 @@
 # Looks up the VPC, its subnets and its CIDR blocks.
+# Sets VPC if the profile does not decide it. The cluster keeps to its recorded VPC, unless all its instances can work in another.
+choose_vpc() {
+  local running subnets
+  if [ "$VPC$(nodes subnet subnet!=-)" ]; then return; fi
+  if [ -z "$SECURITY_GROUPS$TRACKS_RESOURCES" ]; then VPC=$(recorded vpc); fi
+  running=$(instances vpc vpc!=None | first)
+  if [ "$running" ]; then
+    if [ -z "$VPC" ] || { [ -z "$(instances id "vpc=$VPC")" ] && resolves_host_names "$running"; }; then VPC=$running; fi
+  elif [[ -z $VPC && $NEEDS_OWN_GROUP && $DATA_VOLUMES ]]; then
+    subnets=$(tagged_groups VPCZoneIdentifier | first)
+    if [[ $subnets = subnet-* ]]; then VPC=$(aws ec2 describe-subnets --subnet-ids "${subnets%%,*}" --query 'Subnets[].[VpcId]'); fi
+  fi
+}
+
+remember_vpc() {
+  local vpc
+  vpc=$(find_vpc)
+  if [[ -z $vpc || $vpc = "$(recorded vpc)" || ($INSTANCES && -z $(instances id "vpc=$vpc")) ]]; then return; fi
+  forget_resources vpc
+  record_resource vpc "$vpc"
+}
+
 find_vpc() {
   local vpc=$VPC subnet
   subnet=$({ nodes subnet subnet!=- && recorded_networks subnet subnet!=None; } | first)
@@ -60,7 +82,7 @@ client_blocks() {
   blocks=$(vpc_cidr_blocks "$1") || exit
   first <<< "$blocks"
   for block in $(sed 1d <<< "$blocks"); do
-    if [ -z "$2$INSTANCES$DATA_VOLUMES" ] || [[ " $2 " = *" $block "* ]] || grep -qsxF "clients $block" launched-in prepared-in; then
+    if { [ -z "$2" ] && ! may_have_run; } || [[ " $2 " = *" $block "* ]] || history_has "clients $block"; then
       # Record the block, so that it is admitted again after an interrupted launch or a delete.
       remember "clients $block"
       echo "$block"

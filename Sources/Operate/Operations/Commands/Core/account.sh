@@ -37,3 +37,16 @@ tag_cluster_id() {
     done
   fi
 }
+
+# Explains why the resources of a prepared cluster look like another cluster's.
+advise_on_cluster_id() {
+  local prepared
+  has_only_prepared_here || return 0
+  prepared=$(saved_history | sed -n 's/^id //p' | tail -n 1)
+  if [ "${prepared:-$CLUSTER_ID}" != "$CLUSTER_ID" ]; then
+    log "This directory has prepared a cluster with the ID $prepared. To use or delete its resources, restore that cluster_id, and render again."
+  elif [ "$FOREIGN_INSTANCES" ]; then
+    log "If these instances are yours, they lack the cluster's ID: $(xargs <<< "$FOREIGN_INSTANCES")"
+    print_tagging_advice "BROKER INSTANCE VOLUME"
+  fi
+}

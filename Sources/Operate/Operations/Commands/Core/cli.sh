@@ -41,7 +41,7 @@ aws() {
 # Whether an AWS call changes no resource. The commands that a plan sends to a node only read.
 is_planning_call() {
   [[ $2 =~ ^((describe|get|list|head)-.*|wait|send-command|send-ssh-public-key|delete-change-set)$ ]] ||
-    [[ " $* " = *' --dry-run '* || " $* " = *' --no-execute-changeset '* ]]
+    [[ " $* " = *' --dry-run '* || " $* " = *' --no-execute-changeset '* || " $* " = *' --generate-cli-skeleton '* ]]
 }
 
 # or_empty PATTERN COMMAND...: prints the output, or nothing if the error matches PATTERN. Any other error is fatal.
@@ -52,10 +52,28 @@ or_empty() {
 }
 ignore_error() { or_empty "$@" > /dev/null; }
 
-# retrying PATTERN COMMAND...: repeats the command for about two minutes while its error matches PATTERN.
+DENIED='AccessDenied|UnauthorizedOperation'
+
+# or_skip CHECK COMMAND...: like or_empty, for a read that the operator's policy may deny.
+or_skip() {
+  local error
+  { error=$("${@:2}" 2>&1 >&3 3>&-) && return; } 3>&1
+  [[ $error =~ $DENIED ]] || fail "$(grep . <<< "${error#cluster.sh: }")"
+  log_once "Note: skipped the check for $1, because AWS denied a request."
+}
+
+# or_leave_to_administrator AWS_COMMAND COMMAND...: if the operator's policy denies COMMAND, prints AWS_COMMAND, and continues.
+or_leave_to_administrator() {
+  local error
+  if error=$("${@:2}" 2>&1 > /dev/null); then return; fi
+  [[ $error =~ $DENIED ]] || fail "$(grep . <<< "${error#cluster.sh: }")"
+  log "Warning: AWS refused a step of the plan (${BASH_REMATCH[0]}). To finish it, an administrator must run: $1"
+}
+
+# retrying PATTERN COMMAND...: repeats the command while its error matches PATTERN, for about `retry_minutes` (default: 2).
 retrying() {
-  local error status
-  for _ in {1..24}; do
+  local error status try
+  for ((try = 0; try < ${retry_minutes:-2} * 12; try++)); do
     status=0
     { error=$("${@:2}" 2>&1 >&3 3>&-) || status=$?; } 3>&1
     [[ $status != 0 && $error =~ $1 ]] || break

@@ -107,6 +107,12 @@ delete_hosted_zone() {
   aws route53 delete-hosted-zone --id "$1" > /dev/null
 }
 
+# disassociate_zone ZONE VPC
+disassociate_zone() {
+  require_planned disassociate "$1/$2"
+  aws route53 disassociate-vpc-from-hosted-zone --hosted-zone-id "$1" --vpc "VPCRegion=$REGION,VPCId=$2" > /dev/null
+}
+
 delete_launch_template() {
   require_planned delete "$1"
   aws ec2 delete-launch-template --launch-template-name "$1"
@@ -138,12 +144,16 @@ delete_instance_profile() {
 
 # delete_role ROLE INLINE_POLICY
 delete_role() {
-  local attached arn
+  local attached arn policy
   require_planned delete "$1"
   attached=$(or_empty NoSuchEntity aws iam list-attached-role-policies --role-name "$1" --query 'AttachedPolicies[].[PolicyArn]') || exit
   for arn in $attached; do ignore_error NoSuchEntity aws iam detach-role-policy --role-name "$1" --policy-arn "$arn"; done
-  ignore_error NoSuchEntity aws iam delete-role-policy --role-name "$1" --policy-name "$2"
-  ignore_error NoSuchEntity aws iam delete-role --role-name "$1"
+  for policy in $(planned_ids delete "$1/") "$2"; do
+    ignore_error NoSuchEntity aws iam delete-role-policy --role-name "$1" --policy-name "${policy#*/}"
+  done
+  # The plan may have been unable to list the role's policies.
+  DENIED=DeleteConflict or_leave_to_administrator "aws iam delete-role --region $REGION --role-name $1 (after removing its policies)" \
+    ignore_error NoSuchEntity aws iam delete-role --role-name "$1"
 }
 
 # create_stack OPTION...: `deploy` would update a stack that exists, so look for one again.
@@ -181,8 +191,7 @@ create_alarm_stack() {
 
 delete_alarm_stack() {
   require_planned delete "$ALARM_STACK"
-  aws cloudformation delete-stack --stack-name "$ALARM_STACK"
-  aws cloudformation wait stack-delete-complete --stack-name "$ALARM_STACK"
+  aws cloudformation delete-stack --stack-name "$ALARM_STACK" && aws cloudformation wait stack-delete-complete --stack-name "$ALARM_STACK"
 }
 
 # delete_dns_records ZONE: keeps the zone's own NS and SOA records, and the stack's wildcard record, which the stack deletes itself. Route 53

@@ -10,6 +10,13 @@ flatten() {
       key = substr(text, 1, RLENGTH); sub(/: ?$/, "", key); text = substr(text, RLENGTH + 1)
       paths[depth + 1] = paths[depth] (depth ? "." : "") key (text ~ /^[|>]/ ? "|" : ""); indents[++depth] = indent
     }
+    # A tag is shown as KEY=VALUE. Its two members come in either order.
+    if (paths[depth] ~ /Tags[.](Key|Value)$/) {
+      tag[key] = text
+      if (!("Key" in tag && "Value" in tag)) next
+      print paths[depth - 1] "\t" tag["Key"] "=" tag["Value"]; split("", tag)
+      next
+    }
     if (text !~ /^([][{}]*|null)$/) print paths[depth] "\t" text
   }'
 }

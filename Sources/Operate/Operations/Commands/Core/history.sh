@@ -1,7 +1,7 @@
 # Records the cluster's history in the output directory.
 # The file launched-in ends a draft. So until an instance has run, `prepare` keeps the history in prepared-in.
 history_file() {
-  if [[ $name =~ ^(prepare|delete)$ && ! -e launched-in ]] && ! is_launched; then echo prepared-in; else echo launched-in; fi
+  if [ ! -e launched-in ] && command_has draft=kept && ! is_launched; then echo prepared-in; else echo launched-in; fi
 }
 
 # remember LINE: adds LINE to the history. While a command is still planning, the line waits for the plan's approval.
@@ -9,8 +9,12 @@ remember() {
   local line file
   is_approved || { echo "$1" >> "$scratch/plan/history" && return; }
   file=$(history_file)
-  if [[ -e prepared-in && ! -e $file ]]; then mv prepared-in "$file"; fi
-  for line in "$ACCOUNT $REGION" "$1"; do grep -qsx "$line" "$file" || echo "$line" >> "$file"; done
+  if [[ -e prepared-in && $file = launched-in ]]; then
+    saved_history | awk '!seen[$0]++' > launched-in.new
+    mv launched-in.new launched-in
+    rm prepared-in
+  fi
+  for line in "$ACCOUNT $REGION" "$1"; do grep -qsxF -e "$line" "$file" || echo "$line" >> "$file"; done
 }
 
 remember_identity() {
@@ -18,11 +22,43 @@ remember_identity() {
   if [ "$CLUSTER_ID" ]; then remember "id $CLUSTER_ID"; fi
 }
 
+saved_history() { cat launched-in prepared-in 2> /dev/null || true; }
+
 # Prints the cluster's history, including the lines that wait for the plan's approval.
-print_history() { cat launched-in prepared-in "$scratch/plan/history" 2> /dev/null || true; }
+print_history() { saved_history && cat "$scratch/plan/history"; }
+history_has() { print_history | grep -xF -e "$1" > /dev/null; }
+# has_recorded LINE: unlike history_has, it ignores the plan, and a cluster that is only prepared.
+has_recorded() { grep -qsxF -e "$1" launched-in; }
 
 forget_lines() {
-  if [ ! -e launched-in ]; then return; fi
-  sed "/$1/d" launched-in > launched-in.new
-  mv launched-in.new launched-in
+  local file
+  for file in launched-in prepared-in; do
+    if [ ! -e $file ]; then continue; fi
+    sed "/$1/d" $file > $file.new
+    mv $file.new $file
+  done
+}
+
+# record_resource KIND ID [ZONE]: the line has the cluster's name, so that a copy of this directory under another name owns nothing.
+record_resource() { remember "resource $CLUSTER $*"; }
+forget_resources() { forget_lines "^resource $CLUSTER $1 "; }
+recorded_resources() { print_history | select_rows 'line cluster kind id zone' "$@" line=resource "cluster=$CLUSTER" | awk '!seen[$0]++'; }
+# recorded KIND [CONDITION...]: prints the IDs.
+recorded() { recorded_resources id "kind=$1" "${@:2}"; }
+
+# Keeps only what the next cluster of this name must know: which CA is kept, and which snapshots and volumes are no sign of lost data.
+end_history() {
+  local remnants id kept="^resource $CLUSTER remnant " file=prepared-in
+  remnants=$(stray_volumes && or_skip snapshots newest_backup)
+  for id in $remnants; do record_resource remnant "$id"; done
+  if [ "$AUTHORITY_PARAMETER$(recorded 'key parameter')" ] && ! has_option --no-snapshot; then
+    log "The CA and its KMS key are kept, because a restore needs them. To delete them, run: $self delete --and-data --no-snapshot"
+    kept+="|^(stage|clients|resource $CLUSTER (key|parameter)) " file=$(history_file)
+  elif [ -z "$(recorded remnant)" ]; then
+    rm -f launched-in prepared-in
+    return
+  fi
+  { echo "$ACCOUNT $REGION" && echo "resource $CLUSTER history complete" && saved_history | sed -nE "/$kept/p"; } > "$file.new"
+  rm -f launched-in prepared-in
+  mv "$file.new" "$file"
 }

@@ -6,6 +6,7 @@ show_help() {
   echo "  delete, restore and stop then ask. The others ask only if:"
   echo "  - the plan uses Terraform, gives a broker a blank volume, removes a broker, or starts an irreversible stage of a growth or migration;"
   echo "  - it can delete or repartition a topic's data, or overwrites a DNS record that does not point to the cluster;"
+  echo "  - it hides DNS records with a new hosted zone, replaces a deleted CA, or replaces your instance profile at the first launch;"
   echo "  - launch runs on a terminal, and a subnet has no outbound internet access;"
   echo "  - they cannot tell what is running, or whether it is yours;"
   echo "  - the files are not based on what is deployed, and can lose data or widen access, as with a shorter retention or a removed user."
@@ -17,6 +18,20 @@ show_help() {
 usage_error() {
   log "cluster.sh: $*"
   show_help "${usage:+$name}" >&2
+  exit 64
+}
+
+reject_command() {
+  local meant=''
+  case $name in
+    destroy | down | remove | rm | teardown | terminate) meant=delete ;;
+    create | deploy | up) meant=launch ;;
+    apply | restart | update | upgrade) meant=roll ;;
+    exec | ssh) meant=shell ;;
+  esac
+  log "cluster.sh: unknown command $name${meant:+. Did you mean $meant?}"
+  show_help | first >&2
+  log "commands: $(sed -n 's/^## \([a-z-][a-z-]*\).*/\1/p' "${0##*/}" | sort -u | xargs). For details, run $self --help"
   exit 64
 }
 
@@ -32,7 +47,7 @@ while (($#)); do
   if [ "$name" = shell ] && [ "$operands" ]; then break; fi
 done
 if [ -z "$name" ] || has_option --help || has_option -h; then show_help "$name" && exit; fi
-usage=$(grep -E "^## $name( |\$)" "${0##*/}") || usage_error "unknown command $name"
+usage=$(grep -E "^## $name( |\$)" "${0##*/}") || reject_command
 for option in $options; do
   [[ "$usage [--yes]" = *"[$option]"* ]] || usage_error "unknown option $option for $name"
 done

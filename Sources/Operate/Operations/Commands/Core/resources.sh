@@ -7,6 +7,7 @@ INSTANCE_COLUMNS='broker id state address type group zone cluster_id launched im
 SNAPSHOT_COLUMNS='broker id started size volume state backup cluster_id final requires stage'
 volumes() { select_rows "$VOLUME_COLUMNS" "$@" <<< "$DATA_VOLUMES"; }
 restore_volumes() { select_rows "$VOLUME_COLUMNS" "$@" <<< "$RESTORE_VOLUMES"; }
+all_volumes() { volumes "$1" && restore_volumes "$1" "id!=$(volumes id)"; }
 instances() { select_rows "$INSTANCE_COLUMNS" "$@" <<< "$INSTANCES"; }
 snapshots() { select_rows "$SNAPSHOT_COLUMNS" "$@" <<< "$SNAPSHOTS"; }
 missing_brokers() { nodes broker "broker!=$(instances broker)" | xargs; }

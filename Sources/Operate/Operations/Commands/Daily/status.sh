@@ -5,6 +5,7 @@ run_status() {
   local broker running instance suspended group problems=''
   load_resources
   if [ "$(instances id stopped=yes)" ]; then instances broker,id,state && check_not_stopped; fi
+  if [ "$(missing_brokers)" ]; then load_untagged; fi
   running=$(instances id state=running "broker=$BROKERS")
   if [ "$running" ] && has_agent $running; then all_online=yes; fi
   create_reply_key
@@ -19,6 +20,8 @@ run_status() {
   advise_on_blocked_clients
   warn_of_missing_fixes
   print_unclaimed_instances
+  if [ "$UNTAGGED" ]; then report_untagged 2>&1; fi
+  advise_on_cluster_id
   report_launch_errors
   suspended=$(suspended_groups)
   for group in $suspended; do
@@ -136,7 +139,9 @@ advise_on_disks() {
 }
 
 advise_on_missing_instance() {
-  if [ "$(stray_instances)" ]; then
+  if [ "$(untagged id "broker=$1 None")" ]; then
+    echo "Its instance lacks the cluster's tags. Add them as shown below"
+  elif [ "$(stray_instances)" ]; then
     echo "It needs an instance in $(data_zone "$1"). Terminate the instance that is in the wrong zone, as shown below"
   elif [ "$NEEDS_OWN_GROUP" ]; then
     echo "Check the capacity and the activity history of your Auto Scaling group. If there is no group yet, run $self launch"

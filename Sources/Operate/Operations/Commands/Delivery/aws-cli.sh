@@ -8,6 +8,7 @@ load_deployment() {
     if [ -z "$tags" ]; then continue; fi
     if grep -qx "kafka-cluster[[:space:]]$CLUSTER" <<< "$tags"; then
       check_owner "$tags" "the launch template $CLUSTER-$directory"
+      if is_template_of_namesake "$CLUSTER-$directory"; then refuse_unrelated 'launch template' "$CLUSTER-$directory" && continue; fi
     else
       # A launch template for pasted user-data may leave the tags to its Auto Scaling group.
       data=$(latest_template "$directory" '[LaunchTemplateData.UserData]') || exit
@@ -37,7 +38,11 @@ plan_deploy() {
   if [ "$name" = launch ]; then plan_alarms; fi
 }
 
-plan_restore_deploy() { plan_launch_resources; }
+plan_restore_deploy() {
+  if creates_pasted_group; then check_cli_creates_group "${SCALING_GROUPS%% *}"; fi
+  plan_launch_resources
+}
+
 prepare_restore() { make_launch_resources; }
 
 # Plans what a new instance needs, apart from its volume.
@@ -58,17 +63,20 @@ plan_prerequisites() {
   plan_roles
   plan_bundle
   plan_security_group
+  remember_profile_settings
 }
 
 make_prerequisites() {
   make_hosted_zone
+  remember_vpc
   make_roles
+  if [ -e bundle.sh ]; then record_resource bundle "$BUNDLE_PATH"; fi
   upload_bundle
   make_security_group
+  create_ca
 }
 
 deploy() {
-  create_ca
   make_launch_resources
   make_volumes
   make_groups
@@ -87,24 +95,29 @@ plan_destroy() {
   done
   plan_role_removal
   plan_backup_removal
-  plan_record_removal
+  plan_dns_removal
   plan_alarm_removal
 }
 
 # destroy INSTANCES
 destroy() {
   local template
-  # The alarms go before they fire, and the DNS records while the instances still show whose they are.
-  if is_planned delete "$ALARM_STACK"; then delete_alarm_stack; fi
+  # The alarms go before they fire, and the DNS records while a group's instances still show whose they are.
+  remove_alarms
   remove_records
   remove_groups
   if [ "$1$TERMINATING" ]; then wait_until are_terminated "$1 $TERMINATING"; fi
-  remove_hosted_zone
-  remove_security_group
+  remove_hosted_zones
+  remove_security_groups
   for template in $templates; do ignore_error NotFound delete_launch_template "$template"; done
   remove_roles
   remove_backup
 }
 
 # Plans again. This exits if it finds a resource that the first listing omitted, because an approved plan accepts no more.
-verify_destroy() { plan_destroy; }
+verify_destroy() {
+  plan_destroy
+  # Another cluster may now reserve the host names.
+  forget_resources placeholder
+  forget_resources association
+}

@@ -9,15 +9,20 @@ run_delete() {
   local kept nothing="no cluster $CLUSTER was found in this account and region."
   if has_option --no-snapshot && ! has_option --and-data; then usage_error "--no-snapshot requires --and-data."; fi
   take_lock
-  [ "$(print_history)" ] || may_have_unrecorded_resources || fail "$nothing"
+  check_no_untagged
+  has_history || has_volumes_or_instances || may_have_unrecorded_resources || fail "$nothing"
   load_deployment
   if has_option --no-snapshot; then plan_ca_deletion; fi
   plan_destroy
+  if [[ $TRACKS_RESOURCES && $(recorded vpc) ]]; then
+    plan_step "Keep what was created for an earlier delivery method: $(recorded 'zone security-group role' | xargs). To delete that too," \
+      "restore the earlier delivery, render, and run $self delete first."
+  fi
   plan_dependent_backups "Its backups will stop."
   plan_termination
   plan_bundle_removal
   if has_option --and-data; then plan_data_deletion; else plan_kept_volumes; fi
-  [ "$(print_history)$(planned_ids delete '')" ] || fail "$nothing"
+  has_history || has_volumes_or_instances || [ "$(planned_ids delete '')" ] || fail "$nothing"
   review_plan confirm_name
   terminate_ungrouped_instances
   destroy "$terminated"
@@ -32,6 +37,7 @@ run_delete() {
     echo "Deleted $CLUSTER. Its data volumes are kept, but launch does not use those that are set aside. To list them, run $self restore."
   else
     echo "Deleted $CLUSTER. Its data volumes are kept, and $self launch will use them again."
+    if [ "$DATA_VOLUMES" ]; then log "They are still billed${STOPPED_COST:+, at up to $STOPPED_COST USD a month}. To delete them, run: $self delete --and-data"; fi
   fi
   if kept=$(load_snapshots && snapshots id | xargs) && [ "$kept" ]; then
     log "The cluster's snapshots are kept and still billed. $self restore lists them. To delete them, run:"
@@ -39,30 +45,22 @@ run_delete() {
   fi
 }
 
-# Launch steps by hand leave no history, but their resources have the cluster's ID. Some have only its name or its host names, so they
-# may be those of a cluster whose profile was copied.
-may_have_unrecorded_resources() {
-  local others
-  others=$(clusters_with_id kafka-cluster-id) || exit
-  [[ $CLUSTER_ID && -z $TRACKS_RESOURCES$others$(select_rows "$VOLUME_COLUMNS" id "cluster_id!=$OWN_IDS" <<< "$listed_volumes") ]]
-}
-
 # Sets `terminated`. Check termination protection first, because it does not stop Auto Scaling (EC2 user guide, "Change instance termination
 # protection").
 plan_termination() {
   local broker instance type group
   terminated=$(instances id | xargs)
+  check_can_terminate "$terminated"
+  instances broker,id,type | while read -r broker instance type; do
+    # A second run, or the next launch, must find the VPC without the instances.
+    if [[ $RULES && $(instances id "id=$instance" ${VPC:+"vpc=$VPC"}) ]]; then remember "network $(instances broker,zone,subnet "id=$instance")"; fi
+    plan_action terminate "$instance" "Terminate $instance ($type) of broker $broker."
+  done
   for group in $(instances group "group!=None $own_groups" | sort -u); do
     # The status is "Delete in progress" or None (Auto Scaling API reference, AutoScalingGroup).
     [ "$(describe_group "$group" '[Status]')" != None ] || fail "the Auto Scaling group $group was not created by this script, and would replace the" \
       "terminated instances. Delete it first: aws autoscaling delete-auto-scaling-group --region $REGION --force-delete" \
       "--auto-scaling-group-name $group"
-  done
-  check_can_terminate "$terminated"
-  instances broker,id,type | while read -r broker instance type; do
-    # A second run, or the next launch, must find the VPC without the instances.
-    if [ "$RULES" ]; then remember "network $(instances broker,zone,subnet "id=$instance")"; fi
-    plan_action terminate "$instance" "Terminate $instance ($type) of broker $broker."
   done
 }
 
@@ -82,8 +80,6 @@ are_terminated() {
     --query "Reservations[].Instances[?State.Name != 'terminated'][].[InstanceId]" | xargs) || exit
   [ -z "$remaining" ] || unmet "these instances are still shutting down: $remaining"
 }
-
-all_volumes() { volumes "$1" && restore_volumes "$1" "id!=$(volumes id)"; }
 
 plan_kept_volumes() {
   local broker volume size
@@ -152,14 +148,8 @@ delete_data() {
   done
   [ -z "$failed" ] || fail "could not delete$failed. Fix the error shown above, then run this command again."
   verify --advice "Run this command again for a new plan." have_no_volumes
-  if [ "$AUTHORITY_PARAMETER" ] && ! has_option --no-snapshot; then
-    log "The CA and its KMS key are kept, because a restore needs them. To delete them, run: $self delete --and-data --no-snapshot"
-    print_history | grep -E '^(stage|clients) ' > "$scratch/kept-history" || true
-    echo "$ACCOUNT $REGION" | cat - "$scratch/kept-history" > "$(history_file)"
-    return
-  fi
   delete_ca
-  rm -f launched-in prepared-in
+  end_history
 }
 
 # Returns only when every planned volume has a completed snapshot, except volumes that EBS reports as lost.

@@ -5,8 +5,9 @@
 run_launch() {
   local missing
   take_lock
-  plan_launch_checks
   missing=$(missing_brokers)
+  if [ "$missing" ]; then load_untagged; fi
+  plan_launch_checks
   plan_earlier_volumes
   plan_deployment "$BROKERS"
   plan_dns "$missing"
@@ -41,12 +42,16 @@ run_launch() {
 plan_launch_checks() {
   check_id_unused
   check_stage_prepared
-  has_volumes_or_instances || check_untagged
   # Unless nodes claim their volumes, only a new instance creates one.
-  if [[ $name = launch || $CLAIMS ]]; then plan_lost_volumes; fi
+  if [[ $name = launch || ($CLAIMS && $(brokers_without_volume)) ]] || is_new_cluster; then
+    plan_beside_untagged
+    plan_lost_volumes
+  fi
   has_volumes_or_instances || skip_stage
   check_public_addresses "$BROKERS"
-  check_capacity "$(missing_brokers)"
+  # Untagged instances would count twice against the quota.
+  [ "$UNTAGGED" ] || check_capacity "$(missing_brokers)"
+  if [[ $TRACKS_RESOURCES && $PRIVATE_ZONE ]] && ! is_launched; then plan_tracked_zone; fi
 }
 
 # Nodes from earlier versions of this program do not grow the file system of an enlarged volume on their own.

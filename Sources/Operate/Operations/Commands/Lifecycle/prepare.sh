@@ -3,8 +3,12 @@
 ##   Create what pasted user-data needs, and print what to select in the EC2 console. It never creates or changes a launch template, Auto
 ##   Scaling group or instance. Run it again once the instances exist, to check your settings, and to add DNS records, backups and alarms.
 ##   --blank-volumes allows a blank volume for each broker whose data volume is lost.
+##   It finishes its work, and then exits with status 1 if an instance has another broker's user-data, is in a zone or VPC in which it
+##   cannot work, or lacks its tags, its data volume's tags or its security group. Other mistakes are warnings.
 run_prepare() {
   take_lock
+  load_untagged
+  review_paste
   plan_launch_checks
   plan_preparation
   review_plan
@@ -13,7 +17,6 @@ run_prepare() {
   make_prerequisites
   make_volumes
   make_backup
-  create_ca
   ensure_ca_key
   if [ "$held" ]; then create_held_volumes; fi
   load_resources
@@ -22,15 +25,29 @@ run_prepare() {
   verify_preparation
   make_alarms
   check_backup_policy
-  if [ "$INSTANCES" ]; then review_pasted_settings; fi
-  if [ "$(missing_brokers)" ]; then
-    print_console_choices
-  elif [ "${has_mistakes-}" ]; then
+  print_mistakes
+  [ "$has_errors" ] || print_next_step
+  print_required_access
+  [ -z "$has_errors" ] || fail "the resources of $CLUSTER exist, but its instances cannot work. Fix the errors above, and run $self prepare again."
+}
+
+print_next_step() {
+  local returning='' new
+  # The launch template of these brokers would create a blank volume.
+  if [ -z "$CLAIMS" ]; then returning=$(nodes broker "broker=$(missing_brokers)" "broker=$(launched_brokers) $(all_volumes broker)" | xargs); fi
+  new=$(nodes broker "broker=$(missing_brokers)" "broker!=$returning" | xargs)
+  if [ "$new" ]; then print_console_choices "$new"; fi
+  if [ "$returning" ]; then
+    echo "Do not launch broker ${returning// /, } in the EC2 console: it has run before, and its launch template creates a blank data volume."
+    volumes broker,id "broker=$returning" | awk '{print "  Broker " $1 " has the data volume " $2 "."}'
+    echo "Run $self launch instead. It attaches a kept volume, and asks before it replaces a lost one."
+  elif [ "$new" ]; then
+    return
+  elif [ "$has_warnings" ]; then
     echo "The resources of $CLUSTER exist, but its next instance may fail. Fix the warnings above, and run $self prepare again."
   else
     echo "Prepared $CLUSTER. To check its brokers, run: $self status"
   fi
-  print_required_access
 }
 
 plan_preparation() {
@@ -61,62 +78,32 @@ verify_preparation() {
 
 have_data_volumes() {
   local missing
-  missing=$(nodes broker "broker!=$(volumes broker)" | xargs)
+  missing=$(brokers_without_volume)
   [ -z "$missing" ] || unmet "broker ${missing// /, } has no data volume"
 }
 
-# Warns about the mistakes in the console that would break a broker or its replacement.
-review_pasted_settings() {
-  local directory group
-  for directory in $(nodes directory | uniq); do review_template "$directory"; done
-  for group in $(instances group group!=None | sort -u); do review_group "$group"; done
-}
-
-# Sets `has_mistakes`.
-report_mistake() { log "Warning: $*" && has_mistakes=yes; }
-
-review_template() {
-  local template row type profile groups tag data place wanted_type
-  template=$(next_template "$(nodes broker "directory=$1" | first)")
-  row=${template:+$(describe_template $template "[LaunchTemplateName, LaunchTemplateData.[InstanceType, IamInstanceProfile.Name || IamInstanceProfile.Arn,
-    SecurityGroupIds[0] || NetworkInterfaces[0].Groups[0], TagSpecifications[].Tags[] | [?Key=='kafka-cluster'] | [0].Value, UserData]]" | tr '\n' ' ')}
-  if [ -z "$row" ]; then return; fi
-  read -r template type profile groups tag data <<< "$row"
-  place="in a new version of the launch template $template," wanted_type=$(nodes type "directory=$1" | first)
-  [ "$(decode_user_data <<< "$data" | tr -d '\r')" = "$(< "$1/user-data.yaml")" ] ||
-    report_mistake "$place paste ${self%/*}/$1/$USER_DATA_FILE. It has other user-data."
-  [ "$type" = "$wanted_type" ] || report_mistake "$place select the instance type $wanted_type, for which the heaps are sized."
-  [ "$tag" = "$CLUSTER" ] || report_mistake "$place add the tags of instances, by which this script finds them."
-  if [ "$profile" = None ] && grep -q '"IamInstanceProfile"' "$1/launch-template.json"; then report_mistake "$place select the instance profile."; fi
-  # A single instance can get its security group at launch.
-  if [[ $groups = None && $(instances id group!=None) ]]; then report_mistake "$place select the security group."; fi
-}
-
-review_group() {
-  local row minimum maximum checks suspended size=1 place="in the Auto Scaling group $1,"
-  row=$(describe_group "$1" '[MinSize, MaxSize, HealthCheckType, to_string(SuspendedProcesses)]')
-  if [ -z "$row" ]; then return; fi
-  read -r minimum maximum checks suspended <<< "$row"
-  if [ "$IDENTITY" = volume ]; then size=$(nodes broker | grep -c .); fi
-  [ "$minimum $maximum" = "$size $size" ] || report_mistake "$place the capacity is $minimum to $maximum. Set the minimum, desired and maximum capacity to $size."
-  [[ ! $checks =~ ELB|LATTICE ]] || report_mistake "$place use only EC2 health checks. A load balancer's check can terminate a broker that is starting."
-  [[ $suspended = *AZRebalance* ]] || report_mistake "$place suspend the process AZRebalance, which can terminate a healthy broker."
-}
-
+# print_console_choices BROKERS
 print_console_choices() {
-  local directory vpc subnets profile
+  local directory vpc subnets zones profile doubtful target=instance
+  if [ "$CLAIMS" ]; then target='instance or group'; fi
   vpc=$(find_vpc)
   echo "Prepared $CLUSTER. In the EC2 console of $REGION, select these. ${self%/*}/README.md has the other settings."
   echo "  VPC: $vpc"
   echo "  Security groups: ${SECURITY_GROUPS:-$security_group (kafka-$CLUSTER)}"
-  for directory in $(nodes directory "broker=$(missing_brokers)" | uniq); do
+  for directory in $(nodes directory "broker=$1" | uniq); do
     subnets=$(choose_subnets "directory=$directory")
-    profile=$(sed -n '/"IamInstanceProfile"/,/}/s/.*"Name": "\(.*\)".*/\1/p' "$directory/launch-template.json")
+    zones=$(nodes zone "directory=$directory" zone!=- | awk '!seen[$0]++' | xargs)
+    profile=$(rendered_profile "$directory")
     echo "  Launch template $CLUSTER-$directory"
     echo "    User data: ${self%/*}/$directory/$USER_DATA_FILE"
     echo "    Instance profile: ${profile:-${SESSION_ROLE:-none}}"
-    echo "    Subnets, for its instance or group: ${subnets//,/, }"
+    echo "    Subnets, for its $target: ${subnets//,/, }"
+    if [ "$zones" ]; then echo "    Their Availability Zones: ${zones// /, }"; fi
   done
+  doubtful=$(nodes broker "broker=$1" "broker=$(doubtful_brokers)" | xargs)
+  if [[ $doubtful && -z $CLAIMS ]]; then
+    echo "Warning: broker ${doubtful// /, } may have run before, and its launch template creates a blank data volume. If it has, see docs/recover.md instead."
+  fi
   if [[ $USER_DATA_FILE = *base64 ]]; then echo 'Select "User data has already been base64 encoded".'; fi
   if [ "$(instances id broker=None)" ]; then echo "Some instances have not attached a data volume yet, which takes a few minutes."; fi
   echo "Once all instances run, run $self prepare again.${WRITES_DNS:+ The brokers wait for the DNS records that it then writes.}"

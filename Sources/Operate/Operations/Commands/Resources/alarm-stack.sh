@@ -17,11 +17,11 @@ plan_alarms() {
     # An interrupted `deploy` can leave a stack whose change set was never executed.
     '' | REVIEW_IN_PROGRESS)
       # The user may have deployed them under another name.
-      existing=$(aws cloudwatch describe-alarms --alarm-names "${ALARMS%% *}" --query 'MetricAlarms[].[AlarmName]')
+      existing=$(or_empty "$DENIED" aws cloudwatch describe-alarms --alarm-names "${ALARMS%% *}" --query 'MetricAlarms[].[AlarmName]')
       if [ "$existing" ]; then return; fi
       if (($(wc -c < alarms.yaml) > 51200)); then
         plan_step "Create no alarms, because their template needs an S3 bucket. Once the brokers are up, run:" \
-          "aws cloudformation deploy --region $REGION --stack-name $ALARM_STACK --template-file ${self%/*}/alarms.yaml --s3-bucket BUCKET"
+          "$(alarm_deployment_command) --s3-bucket BUCKET"
         return
       fi
       # If the alarms were added to the profile later, older instances send no metrics, which would fire them.
@@ -37,10 +37,17 @@ plan_alarms() {
   esac
 }
 
+alarm_deployment_command() { echo "aws cloudformation deploy --region $REGION --stack-name $ALARM_STACK --template-file ${self%/*}/alarms.yaml"; }
+
 make_alarms() {
-  local email advice="All else is done. Read the stack's events in the CloudFormation console, delete it, and run $self $name again."
+  local email error advice="All else is done. Read the stack's events in the CloudFormation console, delete it, and run $self $name again."
   if [ -z "$alarm_action" ]; then return; fi
-  if [ "$alarm_action" = create ]; then create_alarm_stack > /dev/null || fail "could not create the stack $ALARM_STACK. $advice"; fi
+  if [ "$alarm_action" = create ] && ! error=$(create_alarm_stack 2>&1 > /dev/null); then
+    log "$error"
+    [[ $error =~ $DENIED ]] || fail "could not create the stack $ALARM_STACK. $advice"
+    log "Warning: the cluster has NO ALARMS, because AWS denied their stack. An administrator must run: $(alarm_deployment_command)"
+    return
+  fi
   aws cloudformation wait stack-create-complete --stack-name "$ALARM_STACK" || fail "the stack $ALARM_STACK has no alarms. $advice"
   email=$(sed -n 's/.*Protocol: email, Endpoint: \(.*\)}]$/\1/p' alarms.yaml)
   if [ "$email" ]; then
@@ -55,4 +62,9 @@ plan_alarm_removal() {
   can_read_alarm_stack || return 0
   status=$(alarm_stack_status)
   if [ "$status" ]; then plan_action delete "$ALARM_STACK" "Delete the stack $ALARM_STACK, with the alarms."; fi
+}
+
+remove_alarms() {
+  is_planned delete "$ALARM_STACK" || return 0
+  or_leave_to_administrator "aws cloudformation delete-stack --region $REGION --stack-name $ALARM_STACK" delete_alarm_stack
 }

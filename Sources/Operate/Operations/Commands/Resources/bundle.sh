@@ -22,6 +22,7 @@ upload_bundle() {
 
 plan_bundle_removal() {
   local bundle_parameters
+  BUNDLE_PATH=${BUNDLE_PATH:-$(recorded bundle)}
   bundle_parameters=$(list_bundles | xargs)
   plan_action delete "$bundle_parameters" "Delete the parameters that hold the bundles: $bundle_parameters."
 }

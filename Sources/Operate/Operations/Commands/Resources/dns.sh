@@ -1,13 +1,11 @@
 # Writes the brokers' DNS records.
 # The addresses that update_dns has last written.
 published=''
-# The hosted zone of the host names, once it is known.
-dns_zone=''
 # The address of a host name until its node starts. It is reserved for documentation (RFC 5737).
 PLACEHOLDER_ADDRESS=192.0.2.1
 
-# Prints the brokers' host names as Route 53 lists them.
-host_names() { nodes host | tr '[:upper:]' '[:lower:]'; }
+# host_names [CONDITION]: prints the brokers' host names as Route 53 lists them.
+host_names() { nodes host "$@" | tr '[:upper:]' '[:lower:]'; }
 
 # address_records ZONE [CONDITION]: prints "HOST TTL ADDRESS" for each A record. Route 53 lists a * as \052.
 address_records() {
@@ -21,13 +19,13 @@ plan_dns() {
   local broker host old='' new
   if [ -z "$WRITES_DNS" ]; then return; fi
   load_private_zone
-  if [ -z "$dns_zone" ]; then
+  if [ -z "$dns_zone$zone_action" ]; then
     plan_action overwrite "$(nodes host)" "Print the DNS records for $(nodes host), or ask to create a private hosted zone for them."
     return
   fi
   for broker in $BROKERS; do
     host=$(node "$broker" host)
-    old=$(dns_record "$host")
+    old=${dns_zone:+$(dns_record "$host")}
     new=$(instances address "broker=$broker" "broker!=$1" | first)
     if [[ ($new && $new = "$old") || (-z $new && $name = prepare) ]]; then continue; fi
     plan_action overwrite "$host" "Set the DNS record $host: ${old:-none} → ${new:-the address of the new instance}."
@@ -37,25 +35,17 @@ plan_dns() {
 
 # plan_takeover BROKER ADDRESS: asks if the broker's host name resolves to something else.
 plan_takeover() {
+  local host
+  host=$(host_names "broker=$1")
+  if [ "$2" = "$PLACEHOLDER_ADDRESS" ] && is_reserved_by_other "$host"; then fail "$(describe_reservation "$host")"; fi
   if [[ -z $2 || $2 = "$PLACEHOLDER_ADDRESS" ]] || is_own_address "$2"; then return; fi
   plan_step "$(node "$1" host) does not point to this cluster. Clients that use that name for $2 will connect to broker $1 instead."
   plan_question "Overwrite the DNS record $(node "$1" host)?"
 }
 
-# is_own_address ADDRESS: whether an instance of the cluster has it, or may have had it. EC2 forgets the address of a terminated instance,
-# so that is any unused address of the VPC, if the cluster has been launched.
-is_own_address() {
-  local blocks users
-  [[ $1 != *' '* ]] || return
-  if [ "$(instances id "address=$1")" ]; then return; fi
-  has_volumes_or_instances || has_deployed_from_here || return
-  blocks=$(vpc_cidr_blocks "$dns_vpc") || exit
-  is_in_blocks "$1" "$blocks" || return
-  # dns_record has looked at the primary addresses of instances, but not at others, such as those of load balancers and pods.
-  users=$(aws ec2 describe-network-interfaces --filters "Name=vpc-id,Values=$dns_vpc" --query "NetworkInterfaces[?
-    contains(PrivateIpAddresses[].PrivateIpAddress, '$1') && !(Attachment.InstanceId && PrivateIpAddress == '$1') &&
-    !(TagSet[?Key=='kafka-cluster' && Value=='$CLUSTER'])].[NetworkInterfaceId]") || exit
-  [ -z "$users" ]
+describe_reservation() {
+  echo "another cluster has reserved $1 in the hosted zone $dns_zone. Change nodes.host, and render again. If no cluster needs that" \
+    "DNS record, delete it."
 }
 
 # is_in_blocks ADDRESS CIDR_BLOCKS
@@ -64,15 +54,6 @@ is_in_blocks() {
     NR == 1 { address = number }
     NR > 1 && number <= address && address < number + 2 ^ (32 - $5) { is_inside = 1 }
     END { exit !is_inside }'
-}
-
-# Sets `dns_vpc` to the brokers' VPC, and `dns_zone` to its private hosted zone for their domain, if there is one.
-load_private_zone() {
-  dns_vpc=$(instances vpc | first)
-  dns_vpc=${dns_vpc:-$(find_vpc)} || exit
-  dns_zone=$(aws route53 list-hosted-zones-by-vpc --vpc-id "$dns_vpc" --vpc-region "$REGION" \
-    --query "HostedZoneSummaries[?Name=='${PRIVATE_ZONE:-$DOMAIN}.'].[HostedZoneId]") || exit
-  dns_zone=${dns_zone##*/}
 }
 
 # Writes the planned A records to the private hosted zone, or prints them if there is no zone.
@@ -88,17 +69,6 @@ update_dns() {
     if [ "$dns_zone" ]; then write_record "$(node "$broker" host)" "$address"; else log "  $(node "$broker" host) A $address"; fi
   done <<< "$addresses"
   published=$addresses
-}
-
-# Whether a missing zone is created unasked. Running brokers without one use other DNS records, which it would hide.
-creates_private_zone() { [[ $PRIVATE_ZONE || ($name = prepare && $DOMAIN && -z $SHARED_DOMAIN$INSTANCES) ]]; }
-
-# The comment tells `delete` whose the zone is. Route 53 rejects a second private zone of that name in the VPC (ConflictingDomainExists).
-ZONE_COMMENT="Created by kafka-cloud-init for $CLUSTER"
-create_private_zone() {
-  dns_zone=$(aws route53 create-hosted-zone --name "${PRIVATE_ZONE:-$DOMAIN}." --vpc "VPCRegion=$REGION,VPCId=$dns_vpc" \
-    --hosted-zone-config "PrivateZone=true,Comment=$ZONE_COMMENT" --caller-reference "$CLUSTER-$(date +%s)" --query HostedZone.Id) || exit
-  dns_zone=${dns_zone##*/}
 }
 
 wants_private_zone() {

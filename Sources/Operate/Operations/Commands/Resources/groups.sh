@@ -20,6 +20,7 @@ plan_groups() {
   while read -r group size subnets; do
     current=$(own_group_size "$group")
     if [ -z "$current" ]; then
+      check_cli_creates_group "$group"
       plan_step "Create the Auto Scaling group $group with a capacity of $size in ${subnets//,/, }, and suspend its process AZRebalance."
       continue
     fi
@@ -33,6 +34,15 @@ plan_groups() {
     plan_rebalancing "$group"
     own_groups="$own_groups $group"
   done < <(grep . <<< "$SCALING_GROUPS")
+}
+
+# check_cli_creates_group GROUP: the CLI rejects a parameter that its skeleton lacks. Printing the skeleton makes no request.
+check_cli_creates_group() {
+  local skeleton setting=AvailabilityZoneDistribution
+  grep -q $setting "autoscaling/$1.json" || return 0
+  skeleton=$(aws autoscaling create-auto-scaling-group --generate-cli-skeleton 2> /dev/null) || return 0
+  [[ $skeleton != *AutoScalingGroupName* || $skeleton = *$setting* ]] || fail "this AWS CLI is too old to create the Auto Scaling group $1," \
+    "because it lacks $setting. Nothing was changed. Install a version from 2025 or later, and run this command again."
 }
 
 plan_maintenance_policy() { plan_step "Give the Auto Scaling group $1 an instance maintenance policy that terminates before it launches."; }

@@ -8,7 +8,7 @@ latest_template() { describe_template "$CLUSTER-$1" '$Latest' "${@:2}"; }
 # Sets `template_changes` to one row for each launch template to create or update: directory, AWS CLI command and version description. The
 # description holds the JSON file's checksum and the AMI's source.
 plan_templates() {
-  local directory file source image row deployed_image profile groups description expected added deployed pinned=''
+  local directory file source image row deployed_image profile groups description expected deployed pinned=''
   template_changes=''
   for directory in $(nodes directory | uniq); do
     file=$directory/launch-template.json
@@ -24,8 +24,9 @@ plan_templates() {
     pinned="$pinned$source $image"$'\n'
     expected="$(cksum < "$file") $source"
     if [ "$deployed_image $description" = "$image $expected" ] && ! lacks_security_group "$groups"; then continue; fi
-    added=$(added_settings "$directory" "$profile" "$groups")
-    { echo "{$added" && sed "1d; s|\"$source\"|\"$image\"|" "$file"; } > "$scratch/$directory.json"
+    profile=$(next_profile "$directory" "${profile##*/}" "$description")
+    groups=$(added_security_groups "$directory" "$groups")
+    sed "s|\"$source\"|\"$image\"|" "$file" | with_profile "$profile" | with_security_groups "$groups" > "$scratch/$directory.json"
     if [ "$deployed_image" ]; then
       deployed=$(latest_template "$directory" LaunchTemplateData --output json)
       [ "$deployed" ] || plan_step "Could not read the launch template $CLUSTER-$directory, so this plan does not show which settings it loses."
@@ -52,17 +53,3 @@ make_templates() {
 
 # lacks_security_group GROUPS: unlike a single instance, an Auto Scaling group takes its security group only from the launch template.
 lacks_security_group() { [ "$RULES" ] && creates_pasted_group && [[ $1 != *"${security_group:-$NEW_SECURITY_GROUP}"* ]]; }
-
-# added_settings DIRECTORY PROFILE GROUPS: prints the JSON members that launch-template.json lacks, if the launch template has
-# them. A new version must keep them, or the next instance would be unreachable. PROFILE is empty if there is no launch template.
-added_settings() {
-  local profile=${2##*/} groups=$3
-  if lacks_security_group "$groups"; then groups="[\"${security_group:-$NEW_SECURITY_GROUP}\"]"; fi
-  if [[ -z $profile && $has_session_role ]]; then profile=$SESSION_ROLE; fi
-  if [ "$profile" = "kafka-$CLUSTER" ] && ! grep -q '"IamInstanceProfile"' "$1/launch-template.json"; then
-    printf '\n  "IamInstanceProfile": {\n    "Name": "%s"\n  },' "$profile"
-  fi
-  if [[ $groups = *sg-* ]] && ! grep -qE '"(SecurityGroupIds|NetworkInterfaces)"' "$1/launch-template.json"; then
-    printf '\n  "SecurityGroupIds": [\n%s\n  ],' "$(grep -oE '"[^"]+",?' <<< "$groups" | sed 's/^/    /')"
-  fi
-}

@@ -9,7 +9,7 @@ remaining_volumes=''
 
 # Prints the previously launched brokers whose data volume is missing. Omits brokers that are new in the profile.
 lost_brokers() {
-  nodes broker "broker=$(launched_brokers)" "broker!=$(volumes broker) $(instances broker ${CLAIMS:+disk!=None})" | xargs
+  nodes broker "broker=$(launched_brokers) $(doubtful_brokers)" "broker!=$(volumes broker) $(instances broker ${CLAIMS:+disk!=None})" | xargs
 }
 
 plan_lost_volumes() {
@@ -17,10 +17,15 @@ plan_lost_volumes() {
   lost=$(lost_brokers)
   if [ -z "$lost" ]; then return; fi
   blank_brokers=$lost
-  if [[ $CLAIMS && -z $TRACKS_RESOURCES$INSTANCES ]] && ! has_deployed_from_here; then log "If the cluster has never run, cancel, and run $self prepare first."; fi
+  is_launched || log "$CLUSTER may have run before: AWS has or had its volumes, snapshots, DNS records or Auto Scaling group."
+  if [ "$(stray_volumes)" ]; then log "These volumes have the cluster's tag, but belong to no broker: $(stray_volumes | xargs)"; fi
   if (($(nodes broker "broker=$lost" "broker=$VOTERS" | wc -l) * 2 < $(wc -w <<< "$VOTERS"))); then
     plan_blank_volumes "$lost"
-    held=$lost
+    if [[ $name = launch || $INSTANCES ]]; then
+      held=$lost
+    elif is_launched; then
+      fail "no other broker is running that could take over. Start the others first, or run $self launch. Then pass --blank-volumes."
+    fi
     return
   fi
   [ -z "$DYNAMIC_QUORUM" ] || fail "no data volume found for broker ${lost// /, }, so the controller quorum is lost and cannot be" \

@@ -24,14 +24,18 @@ plan_session_role() {
   else
     plan_step "The nodes get no IAM role, so this machine must reach them over SSH. To use Systems Manager instead, first run $self prepare."
   fi
-  if [ "$name" = prepare ]; then remember "role $SESSION_ROLE"; fi
+  # Without an ID, a role that exists may be that of another cluster of this name.
+  if [[ $name = prepare && $role_policies$CLUSTER_ID ]]; then remember "role $SESSION_ROLE"; fi
 }
 
-session_role_region() {
+session_role_region() { if has_instance_profile "$SESSION_ROLE"; then region_of "$SESSION_ROLE"; fi; }
+
+# has_instance_profile ROLE
+has_instance_profile() {
   local role
-  role=$(or_empty 'NoSuchEntity|AccessDenied' aws iam get-instance-profile --instance-profile-name "$SESSION_ROLE" \
+  role=$(or_empty 'NoSuchEntity|AccessDenied' aws iam get-instance-profile --instance-profile-name "$1" \
     --query 'InstanceProfile.Roles[].[RoleName]') || exit
-  if [ "$role" ]; then region_of "$SESSION_ROLE"; fi
+  [ "$role" ]
 }
 
 # as_administrator PATTERN COMMAND...: like ignore_error, for a call that only an administrator may be allowed.
@@ -54,7 +58,9 @@ plan_roles() {
     role=$(role_of "$policy")
     if has_role "$role"; then
       deployed=$(boot_policy "$role")
-      plan_change "Set the policy of the IAM role and instance profile $role to $policy" "$deployed" "$(print_policy "$policy")"
+      if [ "$(list_changes "$deployed" "$(print_policy "$policy")")" ] || ! has_instance_profile "$role"; then
+        plan_change "Set the policy of the IAM role and instance profile $role to $policy" "$deployed" "$(print_policy "$policy")"
+      fi
       deployed=${POLICIES:+$(aws iam list-attached-role-policies --role-name "$role" --query 'AttachedPolicies[].[PolicyArn]')}
       plan_policy_risks "$deployed"
     else
@@ -98,6 +104,7 @@ make_roles() {
   if [ -z "$role_policies" ]; then return; fi
   for policy in $role_policies; do
     role=$(role_of "$policy")
+    [ "$role" = "$SESSION_ROLE" ] || record_resource role "$role"
     make_role "$role" file://iam/trust.json
     aws iam put-role-policy --role-name "$role" --policy-name boot --policy-document "$(print_policy "$policy")"
     for arn in $POLICIES; do aws iam attach-role-policy --role-name "$role" --policy-arn "$arn"; done
@@ -130,24 +137,38 @@ region_of() {
   echo "${region:-$REGION}"
 }
 
-# Sets `own_roles`.
+# Sets `own_roles`. The history also has the roles that the profile no longer needs, and the policy may no longer allow those.
 plan_role_removal() {
-  local policy role region
-  own_roles='' role_policies=$ROLE_POLICIES
-  # `launch` can't create this role again, so it stays unless `prepare` has provided it.
-  if print_history | grep -x "role $SESSION_ROLE" > /dev/null && is_permitted "any IAM role $SESSION_ROLE" aws iam get-role --role-name "$SESSION_ROLE"; then
-    role_policies=iam/session.json
-  fi
-  for policy in $role_policies; do
-    role=$(role_of "$policy")
+  local policy role region roles=''
+  own_roles=''
+  for policy in $ROLE_POLICIES; do roles+=" $(role_of "$policy")"; done
+  for role in $({ recorded role && print_history | sed -n 's/^role //p'; } | sort -u | select_rows role all "role!=$roles $INSTANCE_PROFILE"); do
+    if [[ $role = "$SESSION_ROLE" && $(all_volumes id) ]] && ! has_option --and-data; then
+      plan_step "Keep the IAM role $role, which is free. The next launch needs it, and cannot create it."
+    elif is_permitted "any IAM role $role" aws iam get-role --role-name "$role"; then
+      roles+=" $role"
+    fi
+  done
+  for role in $roles; do
     region=$(region_of "$role") || exit
     if [ "$region" = "$REGION" ]; then
-      plan_action delete "$role" "Delete the IAM role and instance profile $role, and the role's policy boot. Detach its managed policies."
-      own_roles="$own_roles $role"
+      plan_role_deletion "$role" boot
+      if is_planned delete "$role"; then own_roles="$own_roles $role"; fi
     elif [ "$region" ]; then
       refuse_unrelated 'IAM role' "$role"
     fi
   done
+}
+
+# plan_role_deletion ROLE INLINE_POLICY: IAM deletes a role only without policies and instance profiles (its API reference, DeleteRole).
+plan_role_deletion() {
+  local others policy
+  others=$(or_empty "NoSuchEntity|$DENIED" aws iam list-instance-profiles-for-role --role-name "$1" \
+    --query "InstanceProfiles[?InstanceProfileName != '$1'].[InstanceProfileName]" | xargs)
+  if [ "$others" ]; then plan_step "Keep the IAM role $1, because the instance profile $others uses it." && return; fi
+  plan_action delete "$1" "Delete the IAM role $1, its policy $2 and any instance profile of that name. Detach its managed policies."
+  others=$(or_empty "NoSuchEntity|$DENIED" aws iam list-role-policies --role-name "$1" --query "PolicyNames[?@ != '$2'].[@]")
+  for policy in $others; do plan_action delete "$1/$policy" "Delete the inline policy $1/$policy, which somebody has added to that role."; done
 }
 
 remove_roles() {

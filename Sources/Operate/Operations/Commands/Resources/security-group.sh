@@ -75,6 +75,7 @@ make_security_group() {
       --tag-specifications "$(tag_specification security-group Name "kafka-$CLUSTER")" --query GroupId)
     aws ec2 wait security-group-exists --group-ids "$security_group"
   fi
+  if [ "$security_group" ]; then record_resource security-group "$security_group"; fi
   for source in $(planned_ids revoke ''); do ignore_error InvalidPermission.NotFound revoke_ssh "$security_group" "$source"; done
   while read -r port source description; do
     case $source in
@@ -103,14 +104,25 @@ find_security_group() {
   refuse_unrelated 'security group' "kafka-$CLUSTER"
 }
 
+# The history also has the groups in a draft's earlier VPCs. One that the profile now lists is the user's.
 plan_security_group_removal() {
+  local earlier group
   security_group=$(find_security_group)
-  plan_action delete "$security_group" "Delete the security group $security_group."
+  earlier=$(recorded security-group "id!=$security_group ${SECURITY_GROUPS//,/ }" | paste -sd , -)
+  earlier=${earlier:+$(aws ec2 describe-security-groups --filters "Name=group-id,Values=$earlier" --query 'SecurityGroups[].[GroupId]')}
+  for group in $security_group $earlier; do plan_action delete "$group" "Delete the security group $group."; done
 }
 
-remove_security_group() {
-  if [ -z "$security_group" ]; then return; fi
-  PATIENCE=$(at_most 300) wait_until --advice "Detach it from all resources, and run this command again." try_security_group_deletion
+remove_security_groups() {
+  local group
+  for group in $(planned_ids delete sg- | grep -xE 'sg-[0-9a-f]+'); do
+    if [ "$group" = "$security_group" ]; then
+      PATIENCE=$(at_most 300) wait_until --advice "Detach it from all resources, and run this command again." try_security_group_deletion
+    else
+      DENIED="$DENIED|DependencyViolation" or_leave_to_administrator "aws ec2 delete-security-group --region $REGION --group-id $group" \
+        delete_security_group "$group"
+    fi
+  done
 }
 
 # The network interfaces of terminated instances can hold the group for a while (github.com/hashicorp/terraform/issues/11047).

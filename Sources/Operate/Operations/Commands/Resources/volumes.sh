@@ -31,11 +31,13 @@ make_volumes() {
 
 # create_volumes BROKERS: creates a blank volume for each listed broker that has no volume.
 create_volumes() {
-  local broker created=''
+  local broker volume created=''
   if [ -z "$CLAIMS" ]; then return; fi
   for broker in $(nodes broker "broker=$1" "broker!=$(volumes broker)"); do
-    created="$created $(create_volume "$broker" "kafka-broker-id $broker ${BACKUP_TAG:+kafka-backup $BACKUP_TAG}" \
-      --availability-zone "$(node "$broker" zone)" $VOLUME $ENCRYPTED)" || exit
+    volume=$(create_volume "$broker" "kafka-broker-id $broker ${BACKUP_TAG:+kafka-backup $BACKUP_TAG}" \
+      --availability-zone "$(node "$broker" zone)" $VOLUME $ENCRYPTED) || exit
+    is_launched || record_resource volume "$volume"
+    created="$created $volume"
   done
   if [ "$created" ]; then wait_until are_listed volumes "$created"; fi
 }

@@ -1,7 +1,7 @@
 # The command `authority`, and the CA in Parameter Store.
 ## authority [--dry-run]
 ##   Create the certificate authority (CA) if it does not exist. launch does this too. If you deploy with CloudFormation or
-##   Terraform yourself, run this during the deployment: the nodes wait for the CA.
+##   Terraform yourself, run this during the deployment: the nodes wait for the CA. --yes does not replace a CA that was deleted.
 run_authority() {
   local is_replacement=''
   take_lock
@@ -9,7 +9,7 @@ run_authority() {
   if is_ca_lost; then
     is_replacement=yes
     plan_step "The CA of the running brokers has been deleted."
-    plan_question "Create a new CA? All nodes and clients must then switch to it."
+    plan_question "Create a new CA? All nodes and clients must then switch to it." none
   fi
   plan_ca_creation
   plan_bundle
@@ -37,26 +37,33 @@ require_ca() {
   check_key_enabled "$key"
 }
 
+# check_ca_exists [restored]: `restored` means that the brokers get the data of a backup.
 check_ca_exists() {
-  ! is_ca_lost || fail "the certificate authority of the running brokers, $AUTHORITY_PARAMETER, has been deleted." \
+  ! is_ca_lost "$@" || fail "the certificate authority of the running brokers, $AUTHORITY_PARAMETER, has been deleted." \
     "To replace it, run $self authority."
 }
 
-# Whether brokers are running but their CA was deleted. Nodes with a new CA would not trust them. Plans a question if that is unknown.
+# is_ca_lost [restored]: whether brokers are running but their CA was deleted. Nodes with a new CA would not trust them. Plans a question if
+# that is unknown, or if only the data and the clients remain.
 is_ca_lost() {
-  local key instance had_ca unreachable=''
+  local key instance had_ca silent=''
   # The plan has checked this, and the instances that were launched since are waiting for the CA.
   if is_approved; then return 1; fi
   key=$(current_ca_key) || exit
-  if [ "$key" ] || [ -z "$INSTANCES" ]; then return 1; fi
-  key=$(read_first_ca) || exit
+  if [[ -z $key && $INSTANCES ]]; then key=$(read_first_ca) || exit; fi
   if [ "$key" ]; then return 1; fi
-  if has_recorded_ca; then return 0; fi
+  if [ "$INSTANCES" ] && has_recorded authority; then return 0; fi
   for instance in $(instances id state=running); do
-    had_ca=$(call_node "$instance" has_ca) || unreachable="$unreachable $instance"
+    had_ca=$(call_node "$instance" has_ca) || silent="$silent $instance"
     if [ "$had_ca" ]; then return 0; fi
   done
-  if [ "$unreachable" ]; then plan_question "Could not check whether these instances already have a CA:$unreachable. Create a new one?"; fi
+  if [ "${1-}" ] || may_have_had_ca "$silent"; then
+    plan_step "$CLUSTER may have run with a CA, but $AUTHORITY_PARAMETER does not exist. With a new CA, all clients need new certificates" \
+      "and passwords (docs/secure.md).${silent:+ Could not check whether these instances already have a CA:$silent.}"
+    plan_question "Create a new CA?" none
+  elif [ "$silent" ]; then
+    plan_question "Could not check whether these instances already have a CA:$silent. Create a new one?"
+  fi
   return 1
 }
 
@@ -74,6 +81,10 @@ plan_ca_creation() {
   if [ -z "$key" ]; then
     plan_action create "$AUTHORITY_PARAMETER" \
       "Create the certificate authority (CA) in the parameter $AUTHORITY_PARAMETER, encrypted with the KMS key $AUTHORITY_KEY."
+    if [ "$AUTHORITY_KEY" = "$KEY_ALIAS" ]; then key=$(find_ca_key) || exit; fi
+    if [ "$key" ] && ! is_own_key "$key"; then
+      plan_step "Warning: $KEY_ALIAS exists, and its key $key was not created for this cluster. For another key, set security.kms_key."
+    fi
   elif is_planned delete "$AUTHORITY_PARAMETER"; then
     return
   elif is_key_deleted "$key"; then
@@ -86,6 +97,7 @@ plan_ca_creation() {
     plan_action delete "$AUTHORITY_PARAMETER" "Delete the CA in $AUTHORITY_PARAMETER, whose KMS key $key is deleted, and create a new CA."
   else
     check_key_enabled "$key"
+    if is_new_cluster; then plan_step "Use the existing CA in $AUTHORITY_PARAMETER. The certificates and passwords of an earlier cluster stay valid."; fi
   fi
 }
 
@@ -110,12 +122,22 @@ create_ca() {
     kill -0 $$ 2> /dev/null || exit
     key=$(intended_ca_key) || exit
   done
+  # Version 0.10 could be interrupted between the alias and the rotation.
+  if [[ $ROLE_POLICIES && $AUTHORITY_KEY = "$KEY_ALIAS" && -z $(recorded key "id=$key") ]] && is_own_key "$key"; then
+    ignore_error "$DENIED" aws kms enable-key-rotation --key-id "$key"
+  fi
   log "Creating the certificate authority $AUTHORITY_PARAMETER"
-  echo "$text" | aws ssm put-parameter --key-id "$key" --name "$AUTHORITY_PARAMETER" --type SecureString --tier Intelligent-Tiering \
-    --description "$KEY_DESCRIPTION" --value file:///dev/stdin > /dev/null || exit
+  record_resource parameter "$AUTHORITY_PARAMETER"
+  retrying 'InvalidKeyId|NotFoundException' store_ca "$key" "$text" || exit
   remember authority
   # The subshell keeps the resources that the plan has loaded.
   (verify has_ca_parameter) || exit
+}
+
+# store_ca KEY TEXT
+store_ca() {
+  echo "$2" | aws ssm put-parameter --key-id "$1" --name "$AUTHORITY_PARAMETER" --type SecureString --tier Intelligent-Tiering \
+    --description "$KEY_DESCRIPTION" --value file:///dev/stdin > /dev/null
 }
 
 generate_ca() {
@@ -146,40 +168,20 @@ ensure_ca_key() {
   echo "$text" | overwrite_secret "$AUTHORITY_PARAMETER" "$key"
 }
 
-# Prints the KMS key that encrypts the CA, or nothing if there is no CA.
-current_ca_key() {
-  aws ssm describe-parameters --parameter-filters "Key=Name,Values=$AUTHORITY_PARAMETER" --query 'Parameters[].[KeyId]'
-}
-
+current_ca_key() { ca_key_of "$AUTHORITY_PARAMETER"; }
 read_ca() { aws ssm get-parameter --with-decryption --name "$AUTHORITY_PARAMETER" --query Parameter.Value; }
-
-# Do not change this text. It identifies existing KMS keys after their alias is deleted.
-KEY_DESCRIPTION="Authority of the Kafka cluster $CLUSTER"
-
-# other_ca_owner [SHARED_KEY]: prints the other cluster that has created the CA, if a copied profile has kept security.authority_parameter.
-# The parameters of earlier versions have no description, so their KMS key decides, unless it is SHARED_KEY.
-other_ca_owner() {
-  local row key description prefix=${KEY_DESCRIPTION% *}
-  if [ "$AUTHORITY_PARAMETER" = "/kafka-cloud-init/$CLUSTER" ]; then return; fi
-  row=$(aws ssm describe-parameters --parameter-filters "Key=Name,Values=$AUTHORITY_PARAMETER" --query 'Parameters[].[KeyId, Description]') || exit
-  read -r key description <<< "$row"
-  if [[ $key && $key != "${1-}" && $description != "$prefix "* ]]; then
-    description=$(or_empty 'NotFound|AccessDenied' aws kms describe-key --key-id "$key" --query KeyMetadata.Description) || exit
-  fi
-  if [[ $description = "$prefix "* && $description != "$KEY_DESCRIPTION" ]]; then echo "${description##* }"; fi
-}
 
 check_ca_owner() {
   local owner
   # security.kms_key may name the key of another cluster.
-  owner=$(other_ca_owner "$AUTHORITY_KEY")
+  owner=$(other_ca_owner "$AUTHORITY_PARAMETER" "$AUTHORITY_KEY")
   [ -z "$owner" ] || fail "the CA in $AUTHORITY_PARAMETER belongs to the cluster $owner, and this command would overwrite it." \
     "Give this cluster its own security.authority_parameter, and render again."
 }
 
 # Prints the KMS key that should encrypt the CA, or nothing if it does not exist yet.
 find_ca_key() {
-  if [ "$AUTHORITY_KEY" != "alias/kafka-$CLUSTER" ]; then echo "$AUTHORITY_KEY" && return; fi
+  if [ "$AUTHORITY_KEY" != "$KEY_ALIAS" ]; then echo "$AUTHORITY_KEY" && return; fi
   aws kms list-aliases --query "Aliases[?AliasName=='$AUTHORITY_KEY'].[TargetKeyId]"
 }
 
@@ -187,13 +189,34 @@ find_ca_key() {
 intended_ca_key() {
   local key
   key=$(find_ca_key) || exit
-  if [[ -z $key && $ROLE_POLICIES ]]; then
-    key=$(aws kms create-key --description "$KEY_DESCRIPTION" --tags "TagKey=kafka-cluster,TagValue=$CLUSTER" --query KeyMetadata.KeyId) || exit
-    aws kms create-alias --alias-name "$AUTHORITY_KEY" --target-key-id "$key" || exit
-    aws kms enable-key-rotation --key-id "$key" || exit
-  fi
+  if [[ -z $key && $ROLE_POLICIES ]]; then key=$(create_ca_key) || exit; fi
   echo "$key"
 }
+
+# Prints the key's ID. It continues with the key of an interrupted command.
+create_ca_key() {
+  local key key_state
+  log "Creating the KMS key $AUTHORITY_KEY. It can take five minutes to become usable."
+  key=$(recorded key | tail -n 1)
+  key_state=${key:+$(or_empty NotFound on_new_key describe-key --key-id "$key" --query KeyMetadata.KeyState)} || exit
+  if [ "$key_state" != Enabled ]; then
+    key=$(aws kms create-key --description "$KEY_DESCRIPTION" --tags "TagKey=kafka-cluster,TagValue=$CLUSTER" --query KeyMetadata.KeyId) || exit
+    record_resource key "$key"
+  fi
+  on_new_key enable-key-rotation --key-id "$key" || exit
+  ignore_error AlreadyExists on_new_key create-alias --alias-name "$AUTHORITY_KEY" --target-key-id "$key"
+  retry_minutes=6 retrying 'does not list' print_alias_target
+}
+
+print_alias_target() {
+  local key
+  key=$(find_ca_key) || return
+  grep . <<< "$key" || fail "KMS does not list $AUTHORITY_KEY yet. Run this command again."
+}
+
+# on_new_key OPERATION OPTION...: KMS may not know a new key yet, and its tag can take five minutes to authorize the operator (KMS developer
+# guide, "AWS KMS eventual consistency" and "ABAC for AWS KMS").
+on_new_key() { retry_minutes=6 retrying 'NotFoundException|AccessDenied' aws kms "$@"; }
 
 # Prints the CA's KMS key if an earlier stack or module left it behind, and plans to enable it if necessary.
 find_retained_key() {
@@ -232,47 +255,6 @@ check_key_enabled() {
       "Cancel any deletion, then run: aws kms enable-key --region $REGION --key-id $1"
 }
 
-# Plans to delete the CA, and its KMS key if that was created for this cluster. Sets `ca_key` to that key.
-plan_ca_deletion() {
-  local description foreign owner
-  ca_key=$(current_ca_key) || exit
-  if [ -z "$ca_key" ]; then return; fi
-  owner=$(other_ca_owner)
-  if [ "$owner" ]; then
-    plan_step "Keep the CA in $AUTHORITY_PARAMETER, which belongs to the cluster $owner."
-    ca_key=''
-    return
-  fi
-  # The parameter's name has no cluster ID, so all clusters of this name share the CA.
-  load_snapshots
-  foreign=$({ select_rows "$VOLUME_COLUMNS" id "cluster_id!=$OWN_IDS" broker!=None <<< "$listed_volumes" && echo "$FOREIGN_SNAPSHOTS"; } | xargs)
-  [ -z "$foreign" ] || fail "another cluster named $CLUSTER may need the CA in $AUTHORITY_PARAMETER for its data: $foreign." \
-    "To keep the CA, run this command without --no-snapshot."
-  if [ "$(snapshots id)" ]; then plan_step "The cluster's snapshots are kept, but the certificates and passwords in them need this CA."; fi
-  plan_action delete "$AUTHORITY_PARAMETER" "Delete the certificate authority (CA) in the parameter $AUTHORITY_PARAMETER."
-  if [ "$AUTHORITY_KEY" = "alias/kafka-$CLUSTER" ]; then plan_action delete "$AUTHORITY_KEY" "Delete the KMS alias $AUTHORITY_KEY."; fi
-  description=$(or_empty 'NotFound|AccessDenied' aws kms describe-key --key-id "$ca_key" --query KeyMetadata.Description) || exit
-  if [ "$description" = "$KEY_DESCRIPTION" ]; then
-    plan_action delete "$ca_key" "Schedule the KMS key $ca_key for deletion in 30 days."
-  else
-    plan_step "Keep the KMS key $ca_key, which is not known to belong to this cluster."
-  fi
-}
-
-# Deletes the parameter last, because a rerun needs it to find the KMS key.
-delete_ca() {
-  if [ -z "$ca_key" ]; then return; fi
-  if is_planned delete "$AUTHORITY_KEY" && [[ $AUTHORITY_KEY = alias/* ]]; then ignore_error NotFound delete_key_alias "$AUTHORITY_KEY"; fi
-  if is_planned delete "$ca_key"; then ignore_error KMSInvalidState schedule_key_deletion "$ca_key"; fi
-  delete_parameter "$AUTHORITY_PARAMETER"
-  verify is_ca_deleted
-}
-
-is_ca_deleted() {
-  local key
-  { key=$(current_ca_key) && [ -z "$key" ]; } || unmet "Parameter Store still lists $AUTHORITY_PARAMETER"
-}
-
 plan_ca_edit() {
   check_ca_owner
   plan_action overwrite "$AUTHORITY_PARAMETER" "Overwrite the CA in the parameter $AUTHORITY_PARAMETER."
@@ -292,7 +274,7 @@ edit_ca() {
 # Prints the CA that a single node keeps on its data volume, or nothing once it is in Parameter Store.
 read_first_ca() {
   local instance
-  if [ -z "$STAGE_GROWS" ] || has_recorded_ca; then return; fi
+  if [ -z "$STAGE_GROWS" ] || has_recorded authority; then return; fi
   instance=$(instances launched,id state=running | sort | first)
   [ "$instance" ] || fail "no broker is running, so its CA cannot be copied."
   call_node "${instance#* }" print_own_ca || fail "could not read the CA from ${instance#* }."

@@ -7,5 +7,3 @@ plan_ca_key() { :; }
 ensure_ca_key() { :; }
 find_retained_key() { :; }
 enable_retained_key() { :; }
-plan_ca_deletion() { :; }
-delete_ca() { :; }

@@ -2,7 +2,7 @@
 # A stage is one rollout of a change that needs several. Each row of STAGE_STEPS has a phase, the brokers on which the step runs (or
 # `local`), and a function with its arguments. The stage's progress is recorded in the file launched-in, where `render` reads it.
 # Files without a stage count as one that is done.
-is_stage() { [ -z "$STAGE" ] || grep -qsx "stage $STAGE $1" launched-in; }
+is_stage() { [ -z "$STAGE" ] || has_recorded "stage $STAGE $1"; }
 
 is_changing_quorum() { [ "$STAGE_ALTERS_QUORUM" ] && ! is_stage 'done'; }
 

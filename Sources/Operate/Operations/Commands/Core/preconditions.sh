@@ -1,0 +1,65 @@
+# Checks what each command needs of the cluster.
+# The columns of COMMAND_NEEDS:
+#   trusts      the kinds of ownership (see classification.sh) that need no question
+#   unattended  the kinds that are also enough without a terminal, unless --yes would also answer all further questions
+#   stopped     whether it accepts a stopped cluster
+#   restoring   whether it accepts an interrupted restore
+#   files       whether the rendered files must fit the running cluster; the other commands deploy nothing, or replace all data
+#   id          whether it adds a new cluster_id to the cluster's resources
+#   draft       whether a cluster that has not run stays a draft
+COMMAND_NEEDS='
+launch     own,found         pasted,similar         no   no   checked  added  ended
+roll       own,found         pasted,similar         no   no   checked  added  ended
+prepare    own,found,pasted  similar,unused         no   no   checked  -      kept
+authority  own,found         pasted,similar,unused  no   no   checked  -      ended
+move       own,found         pasted,similar         no   no   checked  -      ended
+relocate   own,found         pasted,similar         no   no   checked  -      ended
+renew      own,found         pasted,similar         no   no   checked  -      ended
+replace    own,found         pasted,similar         no   no   checked  -      ended
+topics     own,found         pasted,similar         no   no   checked  -      ended
+start      own,found         pasted,similar         yes  no   -        -      ended
+stop       own,found         pasted,similar         yes  no   -        -      ended
+restore    own,found         -                      no   yes  -        -      ended
+delete     own               -                      yes  yes  -        -      kept'
+
+# command_has COLUMN=VALUE
+command_has() {
+  [[ ,$(select_rows 'command trusts unattended stopped restoring files id draft' "${1%=*}" "command=$name" <<< "$COMMAND_NEEDS"), = *",${1#*=},"* ]]
+}
+
+# Loads the AWS resources before a command changes them, and verifies that they belong to this cluster.
+load_cluster() {
+  load_resources
+  if command_has id=added && was_launched_without_id; then add_cluster_id; fi
+  advise_on_cluster_id
+  [ -z "$FOREIGN_INSTANCES" ] || fail "another cluster named $CLUSTER is running in this region. Choose a different name."
+  command_has restoring=yes || check_no_pending_restore
+  command_has stopped=yes || check_not_stopped
+  choose_vpc
+  classify_cluster
+  command_has "trusts=$ownership" || confirm_ownership
+  if command_has files=checked; then check_running_state; fi
+}
+
+confirm_ownership() {
+  local lines="$ACCOUNT $REGION\\n"
+  if may_have_run; then lines+="up $BROKERS\\n"; fi
+  log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
+  if has_volumes_or_instances; then log "It has $({ instances id && volumes id; } | xargs). Once you confirm it, this directory can also delete them."; fi
+  if runs_outside_prepared_vpc; then
+    log "Its instances are in $(instances vpc | sort -u | xargs), but this directory has prepared $(recorded vpc)." \
+      "If you have selected the wrong VPC, confirm that the cluster is yours. $self prepare then prints the repair."
+  fi
+  if is_dry_run; then return; fi
+  if [ -t 0 ] && ! has_option --yes; then
+    plan_question "Is it your cluster?" none
+  elif has_option --yes || ! command_has "unattended=$ownership"; then
+    fail "cannot verify that the cluster is yours. If it is, run: printf '$lines' > ${self%/*}/launched-in"
+  fi
+}
+
+# refuse_unrelated KIND NAME: a resource has one of the cluster's names, but not its tags. `delete` leaves it alone; other commands exit.
+refuse_unrelated() {
+  [ "$name" = delete ] || fail "an unrelated $1 is named $2. Delete it, or choose a different cluster name."
+  plan_step "Keep the $1 $2, which does not belong to this cluster."
+}

@@ -1,0 +1,90 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// Whose a cluster is, and whether it has run. evidence.sh defines the words of the table.
+@Suite(.waiting) struct ClassificationTests {
+  /// The evidence, and then the state, the ownership, and the brokers that get a blank volume only after a question.
+  private static let table = """
+    nothing: new own
+    security-group: prepared own
+    prepared-in: prepared own
+    prepared-in volumes partial: prepared own
+    prepared-in recorded-volumes: prepared own
+    prepared-in volumes terminated-earlier: prepared own
+    prepared-in volumes dns-record shared-zone: prepared own
+    launched-in interrupted volumes partial: prepared own
+    launched-in: launched own 1 2 3
+    launched-in interrupted volumes instances partial: launched own
+    prepared-in volumes partial instances: launched own 3
+    prepared-in volumes partial attached: launched own 3
+    prepared-in volumes partial launch-tag: launched own 3
+    prepared-in volumes partial terminated: launched own 3
+    prepared-in volumes partial dns-record: launched own 3
+    prepared-in volumes partial only-wildcard: launched own 3
+    volumes no-broker-tags set-aside: launched own 1 2 3
+    prepared-in no-claims volumes instances partial: launched own
+    no-claims volumes instances partial: launched own 3
+    volumes partial: doubtful own 3
+    volumes no-broker-tags: doubtful own 1 2 3
+    prepared-in recorded-volumes no-tags: doubtful own 1 2 3
+    prepared-in volumes partial dns-record shared-zone: doubtful own 3
+    group: doubtful own 1 2 3
+    snapshot: doubtful own 1 2 3
+    snapshot final-snapshot: new own
+    snapshot remnant: prepared own
+    snapshot denied: new own
+    snapshot failing: cluster.sh: InternalError
+    volumes instances other-hosts: launched unknown
+    no-id launched-in volumes instances other-hosts: launched own
+    no-id volumes instances: launched similar
+    no-id volumes launch-tag: launched similar
+    no-id volumes launch-tag shipped: launched unknown
+    no-id volumes shipped: doubtful unused
+    no-id prepared-in volumes shipped: prepared own
+    no-id prepared-in volumes other-hosts: prepared unused
+    no-id prepared-in no-claims volumes shipped: launched unknown
+    no-id prepared-in volumes no-broker-tags set-aside: launched unknown 1 2 3
+    no-id prepared-in volumes instances: launched pasted
+    no-id prepared-in volumes instances other-vpc: launched unknown
+    no-id prepared-in recorded-volumes volumes launch-tag shipped: launched own
+    no-id prepared-second: prepared found
+    no-id prepared-second volumes instances: launched similar
+    no-id copied-history volumes launch-tag shipped: launched unknown
+    """
+
+  private func render() throws -> Scratch {
+    try rendered(
+      """
+      cluster: shop
+      cluster_id: gy7n4qFqFUGrh-S7O1QHdA
+      release: 8.3.0
+      nodes: {count: 3, host: 'kafka-{id}.shop.internal', zones: [us-east-1a]}
+      identity: volume
+      route53: {}
+      delivery: [launch-template]
+      """
+    )
+  }
+
+  @Test func `the evidence decides the state, the ownership and the lost volumes`() throws {
+    let scratch = try render()
+    for row in Self.table.split(separator: "\n") {
+      let evidence = row.prefix { $0 != ":" }
+      let outcome = try scratch.shell(
+        "cd output/shop && bash '\(Scratch.checkout.path)/Tests/OperationsTests/evidence.sh' \(evidence) 2>&1 | tail -n 1"
+      )
+      #expect("\(evidence): \(outcome.output)" == "\(row)\n")
+    }
+  }
+
+  @Test func `only the classification and the history look at the marker files`() throws {
+    let outcome = try Scratch().shell(
+      """
+      cd '\(Scratch.checkout.path)/Sources/Operate/Operations/Commands'
+      grep -lE '^[^#]*(-e|grep|cat) [^#]* ?(launched|prepared)-in' */*.sh
+      """
+    )
+    #expect(outcome.output == "Core/classification.sh\nCore/history.sh\n")
+  }
+}

@@ -1,0 +1,91 @@
+import TestSupport
+import Testing
+
+/// Makes a mistake in the console, and follows the repair that `cluster.sh prepare` prints.
+@Suite(.waiting, .enabled(if: hasAWS, missingAWS)) struct PasteCheckTests {
+  @Test func `another broker's user-data needs a new instance and a new volume`() throws {
+    let lines = try linesInNewAccount(
+      """
+      touch lab/no-claim; draw_three draw; administrator prepare
+      cp -r output/orders slip; cp slip/broker-1/user-data.* slip/broker-2
+      console slip < log
+      edit_template orders-broker-2 ".UserData = $(jq .UserData output/orders/broker-2/launch-template.json)"
+      refused 'should be broker 2' cluster prepare
+      resources | grep -c '^record.*60$'
+      follow 'ec2 (terminate|delete-tags)'
+      start() { aws ec2 run-instances --launch-template 'LaunchTemplateName=orders-broker-2,Version=$Latest' --subnet-id $1 > started; }
+      start $(said 'instance in subnet-[0-9a-f]*' | cut -d ' ' -f 3)
+      cluster prepare; said '^Prepared'
+      start $(default_subnet b)
+      refused 'surplus instance' cluster prepare
+      """
+    )
+    #expect(lines == ["should be broker 2", "3", "Prepared", "surplus instance"])
+  }
+
+  @Test(arguments: ["draw", "draw_group"])
+  func `prepare, status and delete name an instance without tags`(draw: String) throws {
+    let lines = try linesInNewAccount(
+      """
+      \(draw); administrator prepare
+      sed -i '/^| Tags/s/kafka-/forgotten-/g' output/orders/README.md
+      console output/orders < log
+      for command in status 'delete --yes --and-data' prepare; do refused "resources $(running)" cluster $command | cut -c -9; done
+      follow 'ec2 create-tags'
+      cluster prepare; said 'add the tags of instances'
+      """
+    )
+    #expect(lines == ["resources", "resources", "resources", "add the tags of instances"])
+  }
+
+  @Test func `an instance in the wrong zone is an error, and the group's other mistakes are warnings`() throws {
+    let lines = try linesInNewAccount(
+      """
+      draw_group; cluster prepare
+      a=$(default_subnet a) d=$(default_subnet d)
+      sed s/$a/$d/ log | console output/orders
+      refused 'add a subnet in us-east-1a|is in us-east-1d' cluster prepare
+      update() { aws autoscaling update-auto-scaling-group --auto-scaling-group-name orders-brokers "$@"; }
+      update --vpc-zone-identifier $a; follow 'ec2 terminate'
+      update --vpc-zone-identifier $a,$d --instance-maintenance-policy MinHealthyPercentage=100,MaxHealthyPercentage=110
+      cluster prepare; said 'maintenance policy|remove the subnet'
+      """
+    )
+    #expect(lines == ["add a subnet in us-east-1a", "is in us-east-1d", "maintenance policy", "remove the subnet"])
+  }
+
+  @Test func `prepare keeps to its VPC, unless the profile names another`() throws {
+    let lines = try linesInNewAccount(
+      """
+      draw_group; cluster prepare
+      vpc=$(new_vpc)
+      subnet=$(query "Subnets[?CidrBlock == '10.0.0.0/24'].SubnetId" ec2 describe-subnets)
+      sed s/$(default_subnet a)/$subnet/ log | console output/orders
+      for _ in 1 2; do refused 'set network.vpc' cluster prepare; done
+      zones | wc -l
+      draw_group --set network.vpc=$vpc
+      cluster prepare; zones | wc -l
+      """
+    )
+    #expect(lines == ["set network.vpc", "set network.vpc", "1", "2"])
+  }
+
+  @Test func `a missing security group or volume tag is an error, but a group that admits clients only a warning`()
+    throws
+  {
+    let lines = try linesInNewAccount(
+      """
+      draw; administrator prepare
+      own=$(new_security_group own)
+      sed -i '/^| Security groups/s/kafka-orders/own/' output/orders/README.md
+      console output/orders < log
+      aws ec2 delete-tags --resources $(query 'Volumes[].VolumeId' ec2 describe-volumes) --tags Key=kafka-cluster
+      refused '^Error: (the data volume|i)' cluster prepare
+      follow 'ec2 create-tags'
+      aws ec2 authorize-security-group-ingress --group-id $own --protocol tcp --port 1-65535 --cidr 172.31.0.0/16 > log
+      cluster prepare; said 'lacks the security group'
+      """
+    )
+    #expect(lines == ["Error: the data volume", "Error: i", "lacks the security group"])
+  }
+}
