@@ -28,7 +28,7 @@ func linesInNewAccount(_ script: String) throws -> [String] {
     let lines = try linesInNewAccount(
       """
       CLUSTER=shop; create_zone > log; put_record db.eu.orders.internal 10.1.2.3
-      draw --set nodes.host=kafka.eu.orders.internal --delivery cloudformation
+      draw --set nodes.host=kafka.eu.orders.internal --set 'route53={}' --delivery cloudformation
       refused 'db.eu.orders.internal' cluster launch --no-wait
       draw_group --set nodes.host=kafka.eu.orders.internal
       refused 'Hide these' cluster prepare
@@ -244,7 +244,7 @@ func linesInNewAccount(_ script: String) throws -> [String] {
   ) throws {
     let lines = try linesInNewAccount(
       """
-      draw_group
+      touch lab/no-claim; draw_group
       aws iam create-instance-profile --instance-profile-name company > log
       aws ec2 create-launch-template --launch-template-name orders-brokers \
         --launch-template-data "$(jq '.IamInstanceProfile.Name = "company"' output/orders/brokers/launch-template.json)" > log

@@ -437,21 +437,22 @@ or_empty() {
 }
 ignore_error() { or_empty "$@" > /dev/null; }
 
-DENIED='AccessDenied|UnauthorizedOperation'
+ACCESS_DENIED='AccessDenied|UnauthorizedOperation'
 
 # or_skip CHECK COMMAND...: like or_empty, for a read that the operator's policy may deny.
 or_skip() {
   local error
   { error=$("${@:2}" 2>&1 >&3 3>&-) && return; } 3>&1
-  [[ $error =~ $DENIED ]] || fail "$(grep . <<< "${error#cluster.sh: }")"
+  [[ $error =~ $ACCESS_DENIED ]] || fail "$(grep . <<< "${error#cluster.sh: }")"
   log_once "Note: skipped the check for $1, because AWS denied a request."
 }
 
 # or_leave_to_administrator AWS_COMMAND COMMAND...: if the operator's policy denies COMMAND, prints AWS_COMMAND, and continues.
+# `refusal` is a further error with that result.
 or_leave_to_administrator() {
-  local error
+  local error refusals="$ACCESS_DENIED${refusal:+|$refusal}"
   if error=$("${@:2}" 2>&1 > /dev/null); then return; fi
-  [[ $error =~ $DENIED ]] || fail "$(grep . <<< "${error#cluster.sh: }")"
+  [[ $error =~ $refusals ]] || fail "$(grep . <<< "${error#cluster.sh: }")"
   log "Warning: AWS refused a step of the plan (${BASH_REMATCH[0]}). To finish it, an administrator must run: $1"
 }
 
@@ -832,7 +833,7 @@ delete_role() {
     ignore_error NoSuchEntity aws iam delete-role-policy --role-name "$1" --policy-name "${policy#*/}"
   done
   # The plan may have been unable to list the role's policies.
-  DENIED=DeleteConflict or_leave_to_administrator "aws iam delete-role --region $REGION --role-name $1 (after removing its policies)" \
+  refusal=DeleteConflict or_leave_to_administrator "aws iam delete-role --region $REGION --role-name $1 (after removing its policies)" \
     ignore_error NoSuchEntity aws iam delete-role --role-name "$1"
 }
 
@@ -1383,7 +1384,7 @@ now() { date -u +%Y-%m-%dT%H:%M:%S; }
 #                prepared  resources exist, but nothing suggests that an instance has run
 #                new       neither the history nor AWS has anything of this cluster
 # ownership      own       the cluster's ID or the history proves it, or there is no data volume and no instance
-#                found     there is none, and no ID, but another directory had prepared a cluster of this name in this VPC before
+#                found     there is no data volume, instance or ID, but another directory has prepared this name in this VPC first
 #                pasted    this directory has prepared the cluster, and the instances have its user-data or its security group
 #                similar   the instances or volumes have this directory's user-data or host names
 #                unused    only the name matches, but no instance is known to have run
@@ -1619,7 +1620,7 @@ may_have_had_ca() {
 has_signaled_stack() {
   local status
   grep -qs CreationPolicy cloudformation.yaml || return
-  status=$(or_empty "does not exist|$DENIED" aws cloudformation describe-stacks --stack-name "$STACK" --query 'Stacks[].[StackStatus]') || exit
+  status=$(or_empty "does not exist|$ACCESS_DENIED" aws cloudformation describe-stacks --stack-name "$STACK" --query 'Stacks[].[StackStatus]') || exit
   [[ $status = CREATE_COMPLETE || $status = UPDATE_* ]]
 }
 
@@ -3364,7 +3365,7 @@ remove_security_groups() {
     if [ "$group" = "$security_group" ]; then
       PATIENCE=$(at_most 300) wait_until --advice "Detach it from all resources, and run this command again." try_security_group_deletion
     else
-      DENIED="$DENIED|DependencyViolation" or_leave_to_administrator "aws ec2 delete-security-group --region $REGION --group-id $group" \
+      refusal=DependencyViolation or_leave_to_administrator "aws ec2 delete-security-group --region $REGION --group-id $group" \
         delete_security_group "$group"
     fi
   done
@@ -3544,11 +3545,11 @@ plan_role_removal() {
 # plan_role_deletion ROLE INLINE_POLICY: IAM deletes a role only without policies and instance profiles (its API reference, DeleteRole).
 plan_role_deletion() {
   local others policy
-  others=$(or_empty "NoSuchEntity|$DENIED" aws iam list-instance-profiles-for-role --role-name "$1" \
+  others=$(or_empty "NoSuchEntity|$ACCESS_DENIED" aws iam list-instance-profiles-for-role --role-name "$1" \
     --query "InstanceProfiles[?InstanceProfileName != '$1'].[InstanceProfileName]" | xargs)
   if [ "$others" ]; then plan_step "Keep the IAM role $1, because the instance profile $others uses it." && return; fi
   plan_action delete "$1" "Delete the IAM role $1, its policy $2 and any instance profile of that name. Detach its managed policies."
-  others=$(or_empty "NoSuchEntity|$DENIED" aws iam list-role-policies --role-name "$1" --query "PolicyNames[?@ != '$2'].[@]")
+  others=$(or_empty "NoSuchEntity|$ACCESS_DENIED" aws iam list-role-policies --role-name "$1" --query "PolicyNames[?@ != '$2'].[@]")
   for policy in $others; do plan_action delete "$1/$policy" "Delete the inline policy $1/$policy, which somebody has added to that role."; done
 }
 
@@ -4127,7 +4128,7 @@ remove_hosted_zones() {
   local zone pair
   for zone in $own_zones; do
     # The zone is not empty if the deletion of a DNS record was denied.
-    DENIED="$DENIED|HostedZoneNotEmpty" or_leave_to_administrator "aws route53 delete-hosted-zone --region $REGION --id $zone" delete_hosted_zone "$zone"
+    refusal=HostedZoneNotEmpty or_leave_to_administrator "aws route53 delete-hosted-zone --region $REGION --id $zone" delete_hosted_zone "$zone"
   done
   for pair in $(planned_ids disassociate ''); do
     or_leave_to_administrator "$(disassociation_command "${pair%/*}" "${pair#*/}")" disassociate_zone "${pair%/*}" "${pair#*/}"
@@ -4786,7 +4787,7 @@ load_private_zone() {
 # Sets `zone_name`, `zone_vpcs` (None for a public zone) and `zone_comment`. They are empty if `dns_zone` is gone, or may not be read.
 load_zone_details() {
   local row
-  row=${dns_zone:+$(or_empty "NoSuchHostedZone|$DENIED" aws route53 get-hosted-zone --id "$dns_zone" \
+  row=${dns_zone:+$(or_empty "NoSuchHostedZone|$ACCESS_DENIED" aws route53 get-hosted-zone --id "$dns_zone" \
     --query "[HostedZone.Name, join(',', VPCs[].VPCId || ['None']), HostedZone.Config.Comment]")} || exit
   read -r zone_name zone_vpcs zone_comment <<< "$row"
   zone_name=${zone_name%.}
@@ -4998,7 +4999,7 @@ plan_alarms() {
     # An interrupted `deploy` can leave a stack whose change set was never executed.
     '' | REVIEW_IN_PROGRESS)
       # The user may have deployed them under another name.
-      existing=$(or_empty "$DENIED" aws cloudwatch describe-alarms --alarm-names "${ALARMS%% *}" --query 'MetricAlarms[].[AlarmName]')
+      existing=$(or_empty "$ACCESS_DENIED" aws cloudwatch describe-alarms --alarm-names "${ALARMS%% *}" --query 'MetricAlarms[].[AlarmName]')
       if [ "$existing" ]; then return; fi
       if (($(wc -c < alarms.yaml) > 51200)); then
         plan_step "Create no alarms, because their template needs an S3 bucket. Once the brokers are up, run:" \
@@ -5025,7 +5026,7 @@ make_alarms() {
   if [ -z "$alarm_action" ]; then return; fi
   if [ "$alarm_action" = create ] && ! error=$(create_alarm_stack 2>&1 > /dev/null); then
     log "$error"
-    [[ $error =~ $DENIED ]] || fail "could not create the stack $ALARM_STACK. $advice"
+    [[ $error =~ $ACCESS_DENIED ]] || fail "could not create the stack $ALARM_STACK. $advice"
     log "Warning: the cluster has NO ALARMS, because AWS denied their stack. An administrator must run: $(alarm_deployment_command)"
     return
   fi

@@ -7,7 +7,7 @@
 #                prepared  resources exist, but nothing suggests that an instance has run
 #                new       neither the history nor AWS has anything of this cluster
 # ownership      own       the cluster's ID or the history proves it, or there is no data volume and no instance
-#                found     there is none, and no ID, but another directory had prepared a cluster of this name in this VPC before
+#                found     there is no data volume, instance or ID, but another directory has prepared this name in this VPC first
 #                pasted    this directory has prepared the cluster, and the instances have its user-data or its security group
 #                similar   the instances or volumes have this directory's user-data or host names
 #                unused    only the name matches, but no instance is known to have run
@@ -243,7 +243,7 @@ may_have_had_ca() {
 has_signaled_stack() {
   local status
   grep -qs CreationPolicy cloudformation.yaml || return
-  status=$(or_empty "does not exist|$DENIED" aws cloudformation describe-stacks --stack-name "$STACK" --query 'Stacks[].[StackStatus]') || exit
+  status=$(or_empty "does not exist|$ACCESS_DENIED" aws cloudformation describe-stacks --stack-name "$STACK" --query 'Stacks[].[StackStatus]') || exit
   [[ $status = CREATE_COMPLETE || $status = UPDATE_* ]]
 }
 

@@ -52,21 +52,22 @@ or_empty() {
 }
 ignore_error() { or_empty "$@" > /dev/null; }
 
-DENIED='AccessDenied|UnauthorizedOperation'
+ACCESS_DENIED='AccessDenied|UnauthorizedOperation'
 
 # or_skip CHECK COMMAND...: like or_empty, for a read that the operator's policy may deny.
 or_skip() {
   local error
   { error=$("${@:2}" 2>&1 >&3 3>&-) && return; } 3>&1
-  [[ $error =~ $DENIED ]] || fail "$(grep . <<< "${error#cluster.sh: }")"
+  [[ $error =~ $ACCESS_DENIED ]] || fail "$(grep . <<< "${error#cluster.sh: }")"
   log_once "Note: skipped the check for $1, because AWS denied a request."
 }
 
 # or_leave_to_administrator AWS_COMMAND COMMAND...: if the operator's policy denies COMMAND, prints AWS_COMMAND, and continues.
+# `refusal` is a further error with that result.
 or_leave_to_administrator() {
-  local error
+  local error refusals="$ACCESS_DENIED${refusal:+|$refusal}"
   if error=$("${@:2}" 2>&1 > /dev/null); then return; fi
-  [[ $error =~ $DENIED ]] || fail "$(grep . <<< "${error#cluster.sh: }")"
+  [[ $error =~ $refusals ]] || fail "$(grep . <<< "${error#cluster.sh: }")"
   log "Warning: AWS refused a step of the plan (${BASH_REMATCH[0]}). To finish it, an administrator must run: $1"
 }
 

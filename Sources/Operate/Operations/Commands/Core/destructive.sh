@@ -152,7 +152,7 @@ delete_role() {
     ignore_error NoSuchEntity aws iam delete-role-policy --role-name "$1" --policy-name "${policy#*/}"
   done
   # The plan may have been unable to list the role's policies.
-  DENIED=DeleteConflict or_leave_to_administrator "aws iam delete-role --region $REGION --role-name $1 (after removing its policies)" \
+  refusal=DeleteConflict or_leave_to_administrator "aws iam delete-role --region $REGION --role-name $1 (after removing its policies)" \
     ignore_error NoSuchEntity aws iam delete-role --role-name "$1"
 }
 

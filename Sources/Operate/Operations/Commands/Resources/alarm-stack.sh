@@ -17,7 +17,7 @@ plan_alarms() {
     # An interrupted `deploy` can leave a stack whose change set was never executed.
     '' | REVIEW_IN_PROGRESS)
       # The user may have deployed them under another name.
-      existing=$(or_empty "$DENIED" aws cloudwatch describe-alarms --alarm-names "${ALARMS%% *}" --query 'MetricAlarms[].[AlarmName]')
+      existing=$(or_empty "$ACCESS_DENIED" aws cloudwatch describe-alarms --alarm-names "${ALARMS%% *}" --query 'MetricAlarms[].[AlarmName]')
       if [ "$existing" ]; then return; fi
       if (($(wc -c < alarms.yaml) > 51200)); then
         plan_step "Create no alarms, because their template needs an S3 bucket. Once the brokers are up, run:" \
@@ -44,7 +44,7 @@ make_alarms() {
   if [ -z "$alarm_action" ]; then return; fi
   if [ "$alarm_action" = create ] && ! error=$(create_alarm_stack 2>&1 > /dev/null); then
     log "$error"
-    [[ $error =~ $DENIED ]] || fail "could not create the stack $ALARM_STACK. $advice"
+    [[ $error =~ $ACCESS_DENIED ]] || fail "could not create the stack $ALARM_STACK. $advice"
     log "Warning: the cluster has NO ALARMS, because AWS denied their stack. An administrator must run: $(alarm_deployment_command)"
     return
   fi

@@ -98,7 +98,7 @@ remove_hosted_zones() {
   local zone pair
   for zone in $own_zones; do
     # The zone is not empty if the deletion of a DNS record was denied.
-    DENIED="$DENIED|HostedZoneNotEmpty" or_leave_to_administrator "aws route53 delete-hosted-zone --region $REGION --id $zone" delete_hosted_zone "$zone"
+    refusal=HostedZoneNotEmpty or_leave_to_administrator "aws route53 delete-hosted-zone --region $REGION --id $zone" delete_hosted_zone "$zone"
   done
   for pair in $(planned_ids disassociate ''); do
     or_leave_to_administrator "$(disassociation_command "${pair%/*}" "${pair#*/}")" disassociate_zone "${pair%/*}" "${pair#*/}"

@@ -163,11 +163,11 @@ plan_role_removal() {
 # plan_role_deletion ROLE INLINE_POLICY: IAM deletes a role only without policies and instance profiles (its API reference, DeleteRole).
 plan_role_deletion() {
   local others policy
-  others=$(or_empty "NoSuchEntity|$DENIED" aws iam list-instance-profiles-for-role --role-name "$1" \
+  others=$(or_empty "NoSuchEntity|$ACCESS_DENIED" aws iam list-instance-profiles-for-role --role-name "$1" \
     --query "InstanceProfiles[?InstanceProfileName != '$1'].[InstanceProfileName]" | xargs)
   if [ "$others" ]; then plan_step "Keep the IAM role $1, because the instance profile $others uses it." && return; fi
   plan_action delete "$1" "Delete the IAM role $1, its policy $2 and any instance profile of that name. Detach its managed policies."
-  others=$(or_empty "NoSuchEntity|$DENIED" aws iam list-role-policies --role-name "$1" --query "PolicyNames[?@ != '$2'].[@]")
+  others=$(or_empty "NoSuchEntity|$ACCESS_DENIED" aws iam list-role-policies --role-name "$1" --query "PolicyNames[?@ != '$2'].[@]")
   for policy in $others; do plan_action delete "$1/$policy" "Delete the inline policy $1/$policy, which somebody has added to that role."; done
 }
 

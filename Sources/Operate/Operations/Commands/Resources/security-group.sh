@@ -119,7 +119,7 @@ remove_security_groups() {
     if [ "$group" = "$security_group" ]; then
       PATIENCE=$(at_most 300) wait_until --advice "Detach it from all resources, and run this command again." try_security_group_deletion
     else
-      DENIED="$DENIED|DependencyViolation" or_leave_to_administrator "aws ec2 delete-security-group --region $REGION --group-id $group" \
+      refusal=DependencyViolation or_leave_to_administrator "aws ec2 delete-security-group --region $REGION --group-id $group" \
         delete_security_group "$group"
     fi
   done

@@ -27,7 +27,7 @@ load_private_zone() {
 # Sets `zone_name`, `zone_vpcs` (None for a public zone) and `zone_comment`. They are empty if `dns_zone` is gone, or may not be read.
 load_zone_details() {
   local row
-  row=${dns_zone:+$(or_empty "NoSuchHostedZone|$DENIED" aws route53 get-hosted-zone --id "$dns_zone" \
+  row=${dns_zone:+$(or_empty "NoSuchHostedZone|$ACCESS_DENIED" aws route53 get-hosted-zone --id "$dns_zone" \
     --query "[HostedZone.Name, join(',', VPCs[].VPCId || ['None']), HostedZone.Config.Comment]")} || exit
   read -r zone_name zone_vpcs zone_comment <<< "$row"
   zone_name=${zone_name%.}

@@ -124,7 +124,7 @@ create_ca() {
   done
   # Version 0.10 could be interrupted between the alias and the rotation.
   if [[ $ROLE_POLICIES && $AUTHORITY_KEY = "$KEY_ALIAS" && -z $(recorded key "id=$key") ]] && is_own_key "$key"; then
-    ignore_error "$DENIED" aws kms enable-key-rotation --key-id "$key"
+    ignore_error "$ACCESS_DENIED" aws kms enable-key-rotation --key-id "$key"
   fi
   log "Creating the certificate authority $AUTHORITY_PARAMETER"
   record_resource parameter "$AUTHORITY_PARAMETER"
