@@ -433,7 +433,8 @@ is_planning_call() {
 or_empty() {
   local error
   error=$(mktemp "$scratch/error.XXXXXX")
-  "${@:2}" 2> "$error" || grep -qE "$1" "$error" || fail "$(grep . "$error")"
+  # A function may exit, which must not hide its error.
+  ("${@:2}") 2> "$error" || grep -qE "$1" "$error" || fail "$(grep . "$error")"
 }
 ignore_error() { or_empty "$@" > /dev/null; }
 
