@@ -20,6 +20,8 @@ SIZE_LIMIT = 6_144
 
 # CLI commands that are no single API call. Every launch or deletion in the tests runs them.
 COMPOSITE = re.compile(r"s3.*|configure:.*|.*:(wait|deploy|createdefaultrole|getcalleridentity)")
+# This would let an operator cut any VPC off from a company's zone. If it is denied, the script prints the command (docs/iam.md).
+ADMINISTRATOR_ONLY: set[str] = {"route53:disassociatevpcfromhostedzone"}
 
 MANUAL = (pathlib.Path(__file__).parents[3] / "docs/iam.md").read_text()
 
@@ -70,6 +72,6 @@ for directory in map(pathlib.Path, sys.argv[1:]):
         context = {"aws:PrincipalAccount": account.number, "aws:RequestedRegion": account.region} | dict(key.split("=", 1) for key in keys)
         print("allowed" if is_allowed(statements, Request(action, resource, context)) else "denied", action, resource, *keys)
 # One policy is not enough for this, because a script can have calls for features that its cluster lacks.
-for action in sorted(called) if len(sys.argv) > 2 else []:
+for action in sorted(called - ADMINISTRATOR_ONLY) if len(sys.argv) > 2 else []:
     if not COMPOSITE.fullmatch(action) and not any(wildcard(pattern).fullmatch(action) for pattern in allowed):
         print(f"no policy has {action}")
