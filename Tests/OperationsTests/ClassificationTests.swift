@@ -2,7 +2,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Whose a cluster is, and whether it has run. evidence.sh defines the words of the table.
+/// Whose a cluster is, and whether it has run.
+///
+/// evidence.sh defines the words of the table.
 @Suite(.waiting) struct ClassificationTests {
   /// The evidence, and then the state, the ownership, and the brokers that get a blank volume only after a question.
   private static let table = """
