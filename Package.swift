@@ -153,6 +153,7 @@ let package = Package(
       exclude: [
         "Documentation/inspect-launch.sh", "Documentation/launch.sh", "Documentation/stand-ins.sh",
         "Documentation/steps-03a110c.txt", "Documentation/steps-be3485d.txt", "Files/node_files.py",
+        "Documentation/node_settings.py",
       ]
     ),
   ]

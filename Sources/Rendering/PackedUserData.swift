@@ -50,7 +50,7 @@ struct PackedUserData {
     var totalSize = 0
     for (nodeGroup, members) in zip(cluster.nodeGroups, compose.nodes) {
       let launchTemplate = LaunchTemplate(of: nodeGroup, in: cluster)
-      let newNodes = Self.newNodes(members, of: launchTemplate, compose: compose, in: cluster)
+      let newNodes = newNodes(members, of: launchTemplate, compose: compose)
       let hash = newNodes[0].launchHash
       let description = NodeDescription(
         of: nodeGroup,
@@ -138,13 +138,16 @@ struct PackedUserData {
   }
 
   /// The nodes of a launch template, with their entries in the render manifest and the launch hash of those entries.
-  private static func newNodes(
+  private func newNodes(
     _ nodes: [RenderedNode],
     of template: LaunchTemplate,
-    compose: ComposeFiles,
-    in cluster: Cluster
+    compose: ComposeFiles
   ) -> [Rollout.NewNode] {
-    let entries = nodes.map { Rendering.manifestEntry(for: $0, of: nodes, by: template, in: cluster) }
+    let entries = nodes.map { node in
+      var entry = Rendering.manifestEntry(for: node, of: nodes, by: template, in: cluster)
+      BootNeeds.add(of: node, in: cluster, beyond: carryover.originalNeeds[node.node.id] ?? [:], to: &entry)
+      return entry
+    }
     let hash = AcceptedHashes.launchHash(
       of: zip(entries, nodes).map { entry, node in (entry, compose.trees[node.node.id]) }
     )

@@ -210,6 +210,7 @@ struct CertificateTests {
           'exec broker env') echo KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=INTERNAL:SSL,PLAIN:PLAINTEXT,CLIENT:SASL_SSL ;;
           *kafka-configs*) echo "docker ${*: -1}" >> /asked ;;
           *kafka-topics*) cat /lagging ;;
+          *kafka-metadata-quorum*) echo 1 9 0 99000 99000 Leader; [ ! -e /hung ] || echo 2 5 4 1 1 Follower ;;
         esac
         """
     )
@@ -223,7 +224,8 @@ struct CertificateTests {
       echo "$(date -d '-310 days' +%s) $(date -d '29 days 1 hour' +%s)" > ends; date -Is -d '-300 days' > /started
       # The CA expires on the same day as the containers' certificates, so a restart would not help.
       renew; echo "$(date +%s) $(date -d '365 days' +%s)" >> ends
-      kafka-node status | grep certificates; printf '\\tTopic: a\\tPartition: 0\\tLeader: 1\\tReplicas: 1,2\\tIsr: 1\\n' > /lagging; renew; : > /lagging; renew
+      kafka-node status | grep certificates; printf '\\tTopic: a\\tPartition: 0\\tLeader: 1\\tReplicas: 1,2\\tIsr: 1\\n' > /lagging; renew; : > /lagging
+      touch /hung; renew; rm /hung; renew
       : > /data/.authority; kafka-node renewal &> /dev/null; echo status $?
       """
     )
@@ -235,7 +237,9 @@ struct CertificateTests {
         2
         1
         the containers' certificates are valid for 29 days
-        kafka-node: the restart for new certificates is postponed by a day because 1 of 1 partitions are under-replicated.
+        kafka-node: the restart is postponed by a day: 1 of 1 partitions are under-replicated.
+        2
+        kafka-node: the restart is postponed by a day: controller 2 is not in a quorum.
         2
         systemctl --no-block restart kafka-node
         2

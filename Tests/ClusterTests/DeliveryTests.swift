@@ -215,6 +215,10 @@ import Testing
     )
   }
 
+  @Test func `the backup alarm needs backups`() {
+    expect(head() + "alarms: {email: ops@example.com, backup: «true»}\n", gives: .error("alarm-without-backup"))
+  }
+
   // MARK: Settings that AWS would reject
 
   @Test func `one subnet for two zones gets a warning`() {

@@ -74,17 +74,18 @@ struct RenewalTests {
       """
       . \(Scratch.checkout.path)/Sources/Operate/Operations/Commands/Security/users.sh
       first() { sed -n 1p; }; self=./cluster.sh
-      for user in soon:29 later:31; do
+      for user in soon:29 later:31 past:-1; do
         mkdir -p secrets/${user%:*}
-        openssl req -x509 -new -key key -subj /CN=a -days ${user#*:} -config settings > secrets/${user%:*}/${user%:*}.pem
+        openssl req -new -key key -subj /CN=a -config settings | openssl x509 -req -signkey key -days ${user#*:} 2> /dev/null > secrets/${user%:*}/${user%:*}.pem
       done
-      print_expiry soon later absent | sed 's/until .* GMT/until DATE/'
+      CLIENT_PROTOCOL=SASL_SSL print_expiry soon later past absent | sed -E 's/ (until|on) .* GMT/ \\1 DATE/; s/ Then copy .*Schema Registry.//'
       """
     )
     #expect(
       output == """
         Warning: The certificate of soon is valid until DATE. To renew it, run ./cluster.sh connect soon.
         The certificate of later is valid until DATE. To renew it, run ./cluster.sh connect later.
+        Warning: The certificate of past EXPIRED on DATE. To renew it, run ./cluster.sh connect past.
 
         """
     )

@@ -47,7 +47,7 @@
 #   bundle.sh            Stores and deletes the bundle.
 #   zones.sh             Finds and creates the hosted zone of the host names.
 #   dns.sh               Writes the brokers' DNS records.
-#   alarm-stack.sh       Creates and deletes the stack that holds the alarms of a pasted cluster.
+#   alarm-stack.sh       Creates, updates and deletes the stack that holds the alarms of a pasted cluster.
 #   health.sh            Waits for a healthy cluster, and reports boot errors.
 #   connect.sh           The command `connect`.
 #   users.sh             The users of a secured cluster, and their client settings.
@@ -63,6 +63,7 @@
 #   backup-choice.sh     Chooses the backup that `restore` uses.
 #   restore.sh           The command `restore`.
 #   roll.sh              The command `roll`.
+#   images.sh            Pulls new container images before a roll stops a broker.
 #   move.sh              The command `move`.
 #   delete.sh            The command `delete`.
 #   ca-removal.sh        Finds and deletes the CA and its KMS key, even if the profile no longer has them.
@@ -72,7 +73,7 @@
 #   stage.sh             Runs the steps of a stage, and records its progress.
 #   stage-backups.sh     Takes snapshots before and after a stage.
 #   on-node.sh           On a node: checks the cluster's health, and elects leaders.
-#   node-changes.sh      On a node: installs files, restarts Kafka and reassigns partitions.
+#   node-changes.sh      On a node: pulls images, installs files, restarts Kafka and reassigns partitions.
 #   placement.sh         On a node: checks where the replicas are.
 #   kafka.sh             On a node: functions that the boot steps use too.
 #   zookeeper-tools.sh   On a node: runs the tools that need ZooKeeper.
@@ -113,6 +114,7 @@ BOOTSTRAP_SERVERS='kafka-1:9092'
 STOPPED_COST='3'
 ALARMS=''
 ALARM_STACK=''
+BACKUP_ALARM_PARAMETER=''
 ADVERTISED_PORT='9092'
 ADVERTISED_FIELD='PrivateIpAddress'
 CLIENT_EXAMPLES='
@@ -158,6 +160,8 @@ NEEDS_DATA=''
 DYNAMIC_QUORUM=''
 MIGRATING=''
 TUNNEL_PORT=''
+RESTORE_REPAIR=''
+GROWTH_STEPS=''
 SCALING_GROUPS=''
 SLOWER_TYPES='standard sc1 st1 gp2'
 SECURITY_GROUPS=''
@@ -866,9 +870,10 @@ delete_stack() {
   aws cloudformation delete-stack --stack-name "$STACK" && aws cloudformation wait stack-delete-complete --stack-name "$STACK"
 }
 
-create_alarm_stack() {
-  require_planned create "$ALARM_STACK"
-  aws cloudformation deploy --stack-name "$ALARM_STACK" --template-file alarms.yaml --no-fail-on-empty-changeset
+# deploy_alarm_stack create|update
+deploy_alarm_stack() {
+  require_planned "$1" "$ALARM_STACK"
+  aws cloudformation deploy --stack-name "$ALARM_STACK" --template-file alarms.yaml --no-fail-on-empty-changeset $alarm_options
 }
 
 delete_alarm_stack() {
@@ -4269,6 +4274,7 @@ plan_backup() {
     plan_boundary "$BACKUP_ROLE"
   fi
   if [ "$BACKUP_KEY_POLICY" ]; then plan_step "Set the policy kafka-$CLUSTER-$REGION of the role $BACKUP_ROLE, for the volumes' KMS key."; fi
+  plan_backup_alarm "${planned_policy:-$policy}"
 }
 
 # Makes the Data Lifecycle Manager policy match the profile. A failure sets `backup_error`, which fails the command only at its
@@ -4276,13 +4282,17 @@ plan_backup() {
 make_backup() {
   if [ "$BACKUP_TAG" ]; then
     record_resource backups "$BACKUP_TAG"
-    (AWS_MAX_ATTEMPTS=2 update_backup_policy) 2> "$scratch/backup" ||
+    if (AWS_MAX_ATTEMPTS=2 update_backup_policy) 2> "$scratch/backup"; then
+      update_backup_alarm "$(< "$scratch/backup-policy")"
+    else
       backup_error=$(grep -m 1 . "$scratch/backup" || echo 'the AWS CLI failed')
+    fi
   else
     remove_backup || log "Warning: could not delete the backup policy. The error is shown above."
   fi
 }
 
+# Saves the policy's ID in the file backup-policy.
 update_backup_policy() {
   local policy role=''
   policy=${planned_policy:-$(find_backup_policy)} || return
@@ -4302,11 +4312,12 @@ update_backup_policy() {
   fi
   if [[ $BOUNDARY || -z $policy ]]; then role=$(aws iam get-role --role-name $BACKUP_ROLE --query Role.Arn) || return; fi
   if [ "$policy" ]; then
+    echo "$policy" > "$scratch/backup-policy"
     aws dlm update-lifecycle-policy --policy-id "$policy" --state ENABLED --policy-details "$LIFECYCLE" ${role:+--execution-role-arn "$role"}
     return
   fi
   aws dlm create-lifecycle-policy --description "$BACKUP_NAME" --state ENABLED --tags "kafka-cluster=$CLUSTER" \
-    --execution-role-arn "$role" --policy-details "$LIFECYCLE" > /dev/null
+    --execution-role-arn "$role" --policy-details "$LIFECYCLE" --query PolicyId > "$scratch/backup-policy"
 }
 
 # check_retention_kept POLICY: the plan could not read this policy, so it has not asked whether backups may expire sooner.
@@ -4981,9 +4992,11 @@ dns_record() {
 }
 
 # ==> alarm-stack.sh <==
-# Creates and deletes the stack that holds the alarms of a pasted cluster.
+# Creates, updates and deletes the stack that holds the alarms of a pasted cluster.
 # What make_alarms must do: `create`, `wait` or nothing.
 alarm_action=''
+# The options that give the stack the backup policy's ID, once that is known.
+alarm_options=''
 
 alarm_stack_status() {
   or_empty 'does not exist' aws cloudformation describe-stacks --stack-name "$ALARM_STACK" \
@@ -5001,8 +5014,11 @@ plan_alarms() {
     '' | REVIEW_IN_PROGRESS)
       # The user may have deployed them under another name.
       existing=$(or_empty "$ACCESS_DENIED" aws cloudwatch describe-alarms --alarm-names "${ALARMS%% *}" --query 'MetricAlarms[].[AlarmName]')
+      if [[ $existing && $BACKUP_ALARM_PARAMETER ]]; then
+        plan_step "The alarms are not in the stack $ALARM_STACK. In yours, set $BACKUP_ALARM_PARAMETER to the backup policy's ID, or there is no backup alarm."
+      fi
       if [ "$existing" ]; then return; fi
-      if (($(wc -c < alarms.yaml) > 51200)); then
+      if alarms_need_bucket; then
         plan_step "Create no alarms, because their template needs an S3 bucket. Once the brokers are up, run:" \
           "$(alarm_deployment_command) --s3-bucket BUCKET"
         return
@@ -5020,12 +5036,16 @@ plan_alarms() {
   esac
 }
 
-alarm_deployment_command() { echo "aws cloudformation deploy --region $REGION --stack-name $ALARM_STACK --template-file ${self%/*}/alarms.yaml"; }
+alarms_need_bucket() { (($(wc -c < alarms.yaml) > 51200)); }
+
+alarm_deployment_command() {
+  echo "aws cloudformation deploy --region $REGION --stack-name $ALARM_STACK --template-file ${self%/*}/alarms.yaml${alarm_options:+ $alarm_options}"
+}
 
 make_alarms() {
   local email error advice="All else is done. Read the stack's events in the CloudFormation console, delete it, and run $self $name again."
   if [ -z "$alarm_action" ]; then return; fi
-  if [ "$alarm_action" = create ] && ! error=$(create_alarm_stack 2>&1 > /dev/null); then
+  if [ "$alarm_action" = create ] && ! error=$(deploy_alarm_stack create 2>&1 > /dev/null); then
     log "$error"
     [[ $error =~ $ACCESS_DENIED ]] || fail "could not create the stack $ALARM_STACK. $advice"
     log "Warning: the cluster has NO ALARMS, because AWS denied their stack. An administrator must run: $(alarm_deployment_command)"
@@ -5037,7 +5057,28 @@ make_alarms() {
     log "Within two days, open the link that AWS sends to $email, or no alarm reaches you. If it has expired, delete the stack" \
       "$ALARM_STACK, and run this command again."
   fi
-  log "The brokers' down alarms can be in the state ALARM for their first ten minutes, until they have enough data."
+  log "After a first launch, each broker's down alarm fires once, because the minutes before its start have no metrics." \
+    "It returns to OK about 11 minutes after the broker is up."
+}
+
+# plan_backup_alarm POLICY: POLICY is empty if the plan creates it. A new stack gets its ID from make_alarms.
+plan_backup_alarm() {
+  local row status watched
+  [ "$BACKUP_ALARM_PARAMETER" ] && can_read_alarm_stack || return 0
+  row=$(or_empty 'does not exist' aws cloudformation describe-stacks --stack-name "$ALARM_STACK" \
+    --query "Stacks[].[StackStatus, Parameters[?ParameterKey=='$BACKUP_ALARM_PARAMETER'] | [0].ParameterValue || 'none']")
+  read -r status watched <<< "$row"
+  [[ ($status = CREATE_COMPLETE || $status = UPDATE_*) && $watched != "$1" ]] || return 0
+  plan_action update "$ALARM_STACK" "Deploy alarms.yaml to the stack $ALARM_STACK, because the policy of its backup alarm changes: $watched → ${1:-the new one}."
+}
+
+# update_backup_alarm POLICY: a failure only warns, because it must not stop a roll or a restore.
+update_backup_alarm() {
+  local bucket=''
+  alarm_options=${BACKUP_ALARM_PARAMETER:+--parameter-overrides $BACKUP_ALARM_PARAMETER=$1}
+  is_planned update "$ALARM_STACK" || return 0
+  if alarms_need_bucket; then bucket=' --s3-bucket BUCKET'; elif deploy_alarm_stack update > /dev/null; then return; fi
+  log "Warning: a failed backup sends NO ALARM until an administrator runs: $(alarm_deployment_command)$bucket"
 }
 
 plan_alarm_removal() {
@@ -5082,7 +5123,9 @@ is_healthy() {
   # A repair removes the old voter entry before it adds the new one, and can fail in between. Until add_voters has run, voters are
   # expected to be missing.
   if [[ -z $problems && $STAGE_REPAIR ]] && { is_stage voters-added || is_stage 'done'; }; then
-    problems=$(call_node "$instance" check_voters $(nodes broker "broker=$VOTERS" "broker!=$1") | cut -d , -f 1) || problems="$instance is unreachable"
+    problems=$(call_node "$instance" check_voters $VOTERS | cut -d , -f 1) || problems="$instance is unreachable"
+    # The quorum loses nothing with a broker that is not a voter, and the others cannot join until that broker is up.
+    if [[ $problems = *"broker $1 is not a voter"* ]]; then problems=''; fi
   fi
   if [ -z "$problems" ]; then
     healthy_since=${healthy_since:-$SECONDS}
@@ -5221,12 +5264,20 @@ reconcile_passwords() {
   fi
 }
 
-# Prints when the downloaded certificates of the given users expire.
+# Prints when the saved certificates of the given users expire, with a warning in their last 30 days.
 print_expiry() {
-  local user end
+  local user file end renewal
   for user; do
-    end=$(openssl x509 -noout -enddate -checkend 2592000 -in "secrets/$user/$user.pem" 2> /dev/null) || [ -z "$end" ] || printf 'Warning: '
-    if [ "$end" ]; then echo "The certificate of $user is valid until $(first <<< "${end#*=}"). To renew it, run $self connect $user."; fi
+    file=secrets/$user/$user.pem
+    end=$(openssl x509 -noout -enddate -in "$file" 2> /dev/null) || continue
+    renewal="To renew it, run $self connect $user. Then copy $user.pem again to the applications that use Schema Registry."
+    if [ "$CLIENT_PROTOCOL" = SSL ]; then renewal="To renew it, run $self connect $user. Then copy its settings to the applications again."; fi
+    if ! openssl x509 -noout -checkend 0 -in "$file" > /dev/null; then
+      echo "Warning: The certificate of $user EXPIRED on ${end#*=}. $renewal"
+      continue
+    fi
+    openssl x509 -noout -checkend 2592000 -in "$file" > /dev/null || printf 'Warning: '
+    echo "The certificate of $user is valid until ${end#*=}. $renewal"
   done
 }
 
@@ -6230,11 +6281,12 @@ run_restore() {
   is_restoring=yes wait_healthy
   unfinished=''
   if [ "$SECURED" ]; then reconcile_passwords; fi
+  $RESTORE_REPAIR
   verify_restore
   check_backup_policy
   echo "Restored the cluster to $time (UTC). These volumes hold the previous data, and are billed until you delete them:"
   restore_volumes all "id!=$restored" | print_volumes
-  if [[ $requires = during/* ]]; then log "The backup was taken during the stage ${requires#*/}. To complete the stage, run $self roll."; fi
+  is_stage 'done' || log "The stage $STAGE_NAME is not complete. To complete the stage, run $self roll."
 }
 
 # A node that starts later than the others can't tell that they were restored too.
@@ -6318,6 +6370,9 @@ plan_restore() {
       plan_action detach "$volume" "Detach $volume by force if $instance is still shutting down after 10 minutes."
     done
   if [ "$SECURED" ]; then plan_step "Store the users' current passwords in Kafka."; fi
+  if [ "$RESTORE_REPAIR" ]; then
+    plan_step "If the backup is from the middle of the cluster's growth, add the missing voters and replicas, and raise min.insync.replicas."
+  fi
 }
 
 # Creates volumes from the snapshots, and sets `sources` to "BROKER VOLUME" rows. No node can claim these volumes yet.
@@ -6470,6 +6525,8 @@ are_restored_volumes_in_use() {
 ## roll [--dry-run] [--new-image]
 ##   Apply the rendered changes by restarting or replacing one broker at a time. Brokers that are down go first, and the
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
+##   It first pulls any new container image on the running nodes, and restarts nothing if that fails. It only warns if a
+##   new instance may succeed, because it gets other credentials, another proxy or another architecture.
 ##   It starts an upgrade to a new release without asking. There is no way back, except to restore the snapshots that it takes first.
 ##   --dry-run prints one line "BROKER ACTION" for each outdated broker, and the plan on standard error. It exits with
 ##   status 1 if the roll would be refused.
@@ -6502,9 +6559,11 @@ run_roll() {
     report_topics
   fi
   review_plan
+  pull_images
   prepare_topics
   begin_stage
   apply "$BROKERS"
+  pull_images deployed
   [ "$steps" ] || grow_file_systems
   run_phase deployed
   check_templates "$replaced"
@@ -6561,6 +6620,7 @@ plan_brokers() {
     if [ "$action" ]; then plan_node_acl_risks "$(instances id "broker=$broker" state=running)"; fi
     if [[ $action != replace && $action != restart ]]; then continue; fi
     plan_compose_changes "$broker"
+    plan_pulls "$broker" "$action"
     if [[ $STAGE_NAME = add-nodes ]] && ! is_stage 'done'; then
       plan_step "Broker $broker goes down only after the copy. Topics with \`replicas: 1\` in the profile can be offline meanwhile."
       continue
@@ -6682,6 +6742,112 @@ update_files() {
   if [ -e acls ]; then send_file "$instance" acls; fi
   time_limit=3600 call_node "$instance" install_files "${@:2}" ||
     fail "the update of broker $1 failed, so the roll stopped. Fix the error shown above, render, and run $self roll again."
+}
+
+# ==> images.sh <==
+# Pulls new container images before a roll stops a broker.
+# The rows "BROKER ACTION IMAGE [PLATFORM]" that are yet to be pulled.
+pending_pulls=''
+
+# plan_pulls BROKER ACTION: follows plan_compose_changes, which saves the compose file of a node that answers in time.
+plan_pulls() {
+  local current row
+  current=$(cat "$scratch/compose-$1" 2> /dev/null || user_data "$(instance "$1")" | embedded_compose_file "$1")
+  while read -r row; do
+    plan_step "Before any broker stops, pull ${row%% *} on the running nodes that need it."
+    pending_pulls+="$1 $2 $row"$'\n'
+  done < <(comm -13 <(list_images <<< "$current") <(list_images < "broker-$1/docker-compose.yml"))
+}
+
+# Reads a compose file, and prints "IMAGE [PLATFORM]" for each image that Compose certainly pulls under that name.
+list_images() {
+  flatten | awk -F '\t' '
+    split($1, path, ".") < 3 || path[1] != "services" { next }
+    { setting[path[2], path[3]] = $2; services[path[2]] }
+    END {
+      for (name in services) {
+        if ((name, "build") in setting) built[setting[name, "image"]]
+      }
+      for (name in services) {
+        image = setting[name, "image"]
+        if (image ~ /^$|[$]/ || image in built || (name, "profiles") in setting || setting[name, "pull_policy"] == "never") continue
+        print image, setting[name, "platform"]
+      }
+    }' | sort -u
+}
+
+# pull_images [deployed]: runs before the deployment, so that no launch template gets a wrong image. But only the deployment lets the
+# nodes' role read a new repository of Amazon ECR, so such an image waits for a second call.
+pull_images() {
+  local rows=$pending_pulls broker action image platform error difference attempt=(pull_on_node) advice="Fix that, render, and run $self roll again."
+  local denied='not authorized to perform: ecr:|[.]dkr[.]ecr.*403 Forbidden'
+  pending_pulls=''
+  if [ "${1-}" ]; then
+    advice+=" Do this soon: until then, any replacement instance gets that image."
+    # A new IAM policy takes effect with a delay.
+    attempt=(retrying "$denied" pull_on_node)
+  fi
+  while read -r -u 3 broker action image platform; do
+    log "Broker $broker: pulling $image"
+    if error=$("${attempt[@]}" "$broker" "$image" "$platform" 2>&1); then
+      if [ "$error" ]; then log "$error"; fi
+      continue
+    fi
+    difference=''
+    if [ "$action" = replace ]; then difference=$(describe_pull_difference "$broker" "$error"); fi
+    if [ "$difference" ]; then
+      log "Warning: broker $broker cannot pull $image. Continuing, because its new instance gets $difference. $(first <<< "$error")"
+    elif [[ -z ${1-} && $error =~ $denied ]]; then
+      pending_pulls+="$broker $action $image $platform"$'\n'
+    else
+      log "$error"
+      [ "$action" != replace ] || log "A new instance does not get a login that you add to this one. If you are sure that it can pull the" \
+        "image, run $self launch --no-wait, and $self replace $broker."
+      fail "broker $broker cannot pull $image, so no broker was restarted. The cause is shown above. $advice"
+    fi
+  done 3< <(grep . <<< "$rows")
+}
+
+# pull_on_node BROKER IMAGE PLATFORM: a broker that is unreachable must still be replaceable.
+pull_on_node() {
+  local instance status=255
+  instance=$(instances id "broker=$1" state=running)
+  if [ "$instance" ]; then
+    status=0
+    time_limit=1200 call_node "$instance" pull_missing_image "$@" || status=$?
+  fi
+  if [ $status = 255 ]; then echo "Skipped the pull, because broker $1 is unreachable."; else return $status; fi
+}
+
+# describe_pull_difference BROKER ERROR: prints why the broker's next instance may be able to pull what the running one cannot.
+describe_pull_difference() {
+  local instance type image settings architectures profile
+  read -r instance type image <<< "$(instances id,type,image "broker=$1")"
+  settings=$(user_data "$instance" | print_pull_settings) || exit
+  architectures=$(aws ec2 describe-instance-types --instance-types $({ echo "$type" && node "$1" type; } | uniq) \
+    --query "InstanceTypes[].[contains(ProcessorInfo.SupportedArchitectures, 'arm64')]" | sort -u) || exit
+  profile=$(aws ec2 describe-instances --instance-ids "$instance" --query 'Reservations[].Instances[].[IamInstanceProfile.Arn]') || exit
+  if [[ $architectures = *$'\n'* && $2 != *'An image does not exist.'* ]]; then
+    echo 'another architecture'
+  elif [ "$settings" != "$(print_pull_settings < "$(node "$1" directory)/user-data.yaml")" ]; then
+    echo 'other settings for Docker, a registry or a proxy'
+  elif [[ $(node "$1" image) = ami-* && $(node "$1" image) != "$image" ]]; then
+    echo 'another AMI, which can hold credentials'
+  elif [[ $2 = *.dkr.ecr* && ! ${profile##*/} =~ ^${INSTANCE_PROFILE:-$STACK.*}$ ]]; then
+    echo 'another instance profile'
+  elif [[ $2 = *'no space left on device'* ]]; then
+    echo 'an empty root volume'
+  fi
+}
+
+# Reads user-data, and prints its ECR registries, and each of the profile's files and keys that mentions Docker, a proxy or CA certificates.
+print_pull_settings() {
+  tr -d '\r' | decode_files | awk '
+    function flush() { if (!is_generated && tolower(item) ~ /docker|proxy|ca.(cert|trust)/) print item; item = "" }
+    /^ *REGISTRIES=/ { $1 = $1; print }
+    /^[-a-z]/ { flush(); is_generated = /^- (path: (\/etc\/kafka-node\/|\/usr\/sbin\/kafka-node|\/etc\/systemd\/.*\/kafka-)|systemctl )/ }
+    !/^#/ { item = item $0 "\n" }
+    END { flush() }'
 }
 
 # ==> move.sh <==
@@ -7098,16 +7264,18 @@ finish_stage() {
 }
 
 # run_phase PHASE [ADVICE]: with ADVICE, the first problem is fatal. Without it, each step is repeated until it succeeds.
-run_phase() {
+run_phase() { is_stage 'done' || run_steps_of "$STAGE_STEPS" "$@"; }
+
+# run_steps_of TABLE PHASE [ADVICE]
+run_steps_of() {
   local phase brokers command broker
-  if is_stage 'done'; then return; fi
   while read -r -u 3 phase brokers command; do
-    if [ "$phase" != "$1" ]; then continue; fi
+    if [ "$phase" != "$2" ]; then continue; fi
     if [ "$brokers" = local ]; then $command; continue; fi
     for broker in ${brokers//,/ }; do
-      if [ "${2-}" ]; then run_stage_step "$broker" $command || fail "$unmet_reason. $2."; else wait_until run_stage_step "$broker" $command; fi
+      if [ "${3-}" ]; then run_stage_step "$broker" $command || fail "$unmet_reason. $3."; else wait_until run_stage_step "$broker" $command; fi
     done
-  done 3<<< "$STAGE_STEPS"
+  done 3<<< "$1"
 }
 
 # run_stage_step BROKER FUNCTION ARGUMENT...: the node function prints nothing if it succeeds, and otherwise the reason.
@@ -7347,7 +7515,7 @@ explain_pull_errors() {
 }
 
 # ==> node-changes.sh <==
-# On a node: installs files, restarts Kafka and reassigns partitions.
+# On a node: pulls images, installs files, restarts Kafka and reassigns partitions.
 # Prints the hashes of the compose file and the ACL file, then the lines that define the quorum and the users.
 describe_files() {
   local file
@@ -7374,6 +7542,17 @@ list_few_replicas() {
 }
 
 roll_rank() { if ! is_registered "$1"; then echo 0; elif is_quorum_leader "$1"; then echo 2; else echo 1; fi; }
+
+# pull_missing_image BROKER IMAGE PLATFORM: has the time limit, the credentials and the proxy of the boot steps.
+pull_missing_image() {
+  local setting error
+  is_registered "$1" 2> /dev/null || { echo "Skipped the pull, because broker $1 is down." && return; }
+  if docker image inspect "$2" &> /dev/null; then return; fi
+  while read -r setting; do export "${setting//[\"\']/}"; done < <(grep -is '^[a-z]*_proxy=' /etc/environment)
+  if error=$(HOME=/root timeout 15m docker pull --quiet ${3:+--platform "$3"} "$2" 2>&1); then return; fi
+  { echo "${error:-The pull did not finish within 15 minutes.}" && explain_pull_errors <<< "$error"; } >&2
+  return 1
+}
 
 # Prints the certificate of a new key, with which receive_file decrypts one file.
 create_file_key() { umask 077 && openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=node -keyout /run/kafka-node.seal 2> /dev/null; }
@@ -7408,21 +7587,33 @@ install_files() {
 
 # restart_kafka BROKER SECONDS: systemctl can return before Kafka has started, so this waits for the broker to register.
 restart_kafka() {
-  local end restart='systemctl restart kafka-node'
+  local restart='systemctl restart kafka-node'
   # Nodes launched by kafka-cloud-init 0.2 have no https.p12 for Schema Registry, so link it to node.p12.
   (cd "$MOUNT/.certificates/schema-registry" && [ ! -e https.p12 ] && ln -s node.p12 https.p12) 2> /dev/null
   # Leave the controllers stopped: a broker in migration mode exits if it connects to a new, empty controller quorum.
   if [ "$RESTARTS_ONLY_BROKER" ]; then restart='kafka-node compose up -d --no-deps broker'; fi
-  if timeout 900 $restart; then
-    end=$((SECONDS + $2))
-    until is_registered "$1" || ((SECONDS >= end)); do sleep 5; done
-    if is_registered "$1"; then return; fi
-  fi
+  if timeout 900 $restart && wait_until_registered "$@"; then return; fi
   echo "Broker $1 did not start. Its last log lines:"
   docker logs -n 99 broker 2>&1 | grep -v $'^\tat ' | tail -n 9
   journalctl -b -t kafka-node -n 3 -o cat
   find_causes
   return 1
+}
+
+# wait_until_registered BROKER SECONDS: gives up early only just after an exit, so a broker that recovers its logs gets all SECONDS. A healthy
+# broker can exit a few times in its first minute, until ZooKeeper is up and its previous session has expired.
+wait_until_registered() {
+  local start=$SECONDS exits before=''
+  until is_registered "$1"; do
+    ((SECONDS < start + $2)) || return
+    exits=$(timeout 20 docker inspect -f '{{.RestartCount}}' broker 2> /dev/null)
+    if [[ $exits && $before ]] && ((exits > before && exits >= 5 && SECONDS >= start + 60)); then
+      echo "The broker has exited $exits times."
+      return 1
+    fi
+    before=$exits
+    sleep 5
+  done
 }
 
 # Prints the name of the boot step that creates users and ACLs, if this node has it. The step is idempotent.

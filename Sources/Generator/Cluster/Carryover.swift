@@ -24,6 +24,8 @@ package struct Carryover: Sendable {
   package var userDataForm: UserDataForm?
   /// Whether their bundle has only the monitoring files.
   package var hasMonitoringBundle: Bool = false
+  /// By broker id and variable, the `BootNeeds` that every instance meets.
+  package var originalNeeds: [Int: [String: Set<String>]] = [:]
 
   // MARK: Growing
 

@@ -109,6 +109,7 @@ package struct Cluster: Sendable {
   /// The profile's `user_data_form`.
   package let requestedForm: UserDataForm?
   package let alarmReceiver: AlarmReceiver?
+  package let hasBackupAlarm: Bool
   /// Days to keep daily snapshots; nil for no backups.
   package let backupDays: Int?
   /// The launch templates: one per node, or a single shared template with `identity: volume`.

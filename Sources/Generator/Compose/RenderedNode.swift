@@ -65,7 +65,7 @@ package final class RenderedNode: Sendable {
 
 extension YAMLNode {
   /// Whether a compose file contains a relative path (the Compose specification, "Relative path values").
-  fileprivate var namesRelativeFile: Bool {
+  package var namesRelativeFile: Bool {
     switch content {
     case .scalar(let scalar):
       scalar.text.utf8.first == UInt8(ascii: ".")

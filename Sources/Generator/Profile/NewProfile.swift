@@ -163,7 +163,7 @@ package struct NewProfile: Sendable {
       Part(key: "network", value: network, comment: commentOnNetwork),
       Part(key: "security", value: isSecured ? security : nil, comment: commentOnSecurity),
       route53,
-      Part(key: "alarms", value: email.map { (["email": .string($0)] as YAMLNode).inFlow }),
+      Part(key: "alarms", value: alarms),
       Part(
         key: "backup",
         value: isForDevelopment ? nil : (["days": 7] as YAMLNode).inFlow,
@@ -176,6 +176,14 @@ package struct NewProfile: Sendable {
         comment: userDataForm.map(Self.comment)
       ),
     ]
+  }
+
+  /// With the backup alarm, the template of a stack would need an S3 bucket.
+  private var alarms: YAMLNode? {
+    guard let email else { return nil }
+    var alarms: Mapping = ["email": .string(email)]
+    if isForOneGroup && !isForDevelopment { alarms["backup"] = true }
+    return YAMLNode(.mapping(alarms)).inFlow
   }
 
   private var commentOnNodes: String {

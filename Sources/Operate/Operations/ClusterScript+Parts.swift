@@ -23,14 +23,15 @@ extension ClusterScript {
     parts += [.connect, .users, .status, .fullDisk, .logs, .stop, .shell] + (hasUI ? [.ui] : [])
     parts += cluster.forwardedListener == nil ? [.noTunnel] : [.tunnel, .tunnelSessions]
     if hasUI || cluster.forwardedListener != nil { parts.append(.forward) }
-    parts += [.replace, .successor, .backups, .backupChoice, .restore, .roll, .move, .delete, .caRemoval]
+    parts += [.replace, .successor, .backups, .backupChoice, .restore, .roll, .images, .move, .delete, .caRemoval]
     if cluster.isSecured { parts.append(.renew) }
     parts +=
       cluster.security?.parameter != nil ? [.caParameter] : [.noCaParameter] + (cluster.isSecured ? [.caFile] : [])
     if cluster.bundlePath != nil { parts.append(.uploadBundle) }
     if cluster.nodes.count > 1 && cluster.nodes.contains(where: { $0.zone != nil }) { parts.append(.relocate) }
     parts += [changesTopics ? .topicChanges : .noTopicChanges, .replicas, .stage, .stageBackups]
-    if stage?.change == .growth { parts.append(.voters) }
+    let grows: Bool = stage?.change == .growth || cluster.hasGrown
+    if grows { parts.append(.voters) }
 
     // The nodes get everything from on-node.sh up to node-calls.sh.
     parts += [.onNode, .nodeChanges, .placement, .kafka, .zookeeperTools, .replicaPlan, .firstRecord, .dailyTools]
@@ -39,6 +40,7 @@ extension ClusterScript {
     ]
     if changesTopics { parts += [.createTopic, .topicPlan] }
     if cluster.isSecured { parts.append(.authority) }
+    if grows { parts.append(.stageGrowth) }
     return parts + self.parts(of: stage) + [.nodeCalls, .main]
   }
 
@@ -57,8 +59,7 @@ extension ClusterScript {
 
   private static func parts(of stage: Stage?) -> [CommandFile] {
     switch stage?.change {
-    case nil: []
-    case .growth: [.stageGrowth]
+    case nil, .growth: []
     case .migration: [.stageSettings, .stageMigration]
     case .security: [.stageSettings, .stageSecurity]
     case .upgrade: [.stageSettings]

@@ -56,6 +56,7 @@ extension ClusterScript {
       ("STOPPED_COST", cost.whileStopped.map(String.init) ?? ""),
       ("ALARMS", Alarm.all(of: cluster).map { "\(cluster.stackName)-\($0.name)" }.joined(separator: " ")),
       ("ALARM_STACK", cluster.alarmStack?.name ?? ""),
+      ("BACKUP_ALARM_PARAMETER", cluster.hasBackupAlarm ? AlarmStack.policyParameter : ""),
       ("ADVERTISED_PORT", ClientExamples.listenerWithAddresses(of: cluster).map { String($0.port) } ?? ""),
       ("ADVERTISED_FIELD", ClientExamples.listenerWithAddresses(of: cluster)?.field ?? ""),
       ("CLIENT_EXAMPLES", ClientExamples.text(of: cluster)),
@@ -79,7 +80,7 @@ extension ClusterScript {
       flag("DYNAMIC_QUORUM", cluster.hasDynamicQuorum),
       flag("MIGRATING", cluster.migration.map { $0.stage >= .brokers } ?? false),
     ]
-    return settings + userInterfaces(of: cluster) + settingsOfTunnel(of: cluster)
+    return settings + userInterfaces(of: cluster) + settingsOfTunnel(of: cluster) + settingsOfGrowth(of: cluster)
       + (cluster.route == .cloudFormation ? [("PARAMETERS", parameters(of: cluster))] : [])
       + awsCLISettings(of: cluster) + AccountSettings.all(of: cluster)
   }

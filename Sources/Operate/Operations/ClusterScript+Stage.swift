@@ -5,20 +5,32 @@ import Text
 
 extension ClusterScript {
   static func settings(of stage: Stage?) -> [Setting] {
-    let rows = (stage?.steps ?? []).map { step in
-      let brokers = step.brokers.isEmpty ? "local" : step.brokers.map(String.init).joined(separator: ",")
-      return "\(step.phase.rawValue) \(brokers) \(step.command)"
-    }
-    return [
+    [
       ("STAGE", stage.map { String($0.number) } ?? ""), ("STAGE_NAME", stage?.name ?? ""),
       ("STAGE_PURPOSE", stage?.purpose ?? ""),
-      ("STAGE_STEPS", rows.joined(separator: "\n")),
+      ("STAGE_STEPS", table(of: stage?.steps ?? [])),
       ("STAGE_QUESTION", stage?.question ?? ""), ("STAGE_NEXT", stage?.next ?? ""),
       ("STAGE_PLAN", stage.map(plan)?.joined(separator: "\n") ?? ""),
       ("STAGE_REPAIR", stage?.change == .growth ? "repair_voters" : ""),
       flag("STAGE_GROWS", stage?.change == .growth), flag("STAGE_ALTERS_QUORUM", stage?.change.altersQuorum == true),
       flag("RESTARTS_ONLY_BROKER", stage?.restartsOnlyBroker == true),
     ]
+  }
+
+  /// What `restore` needs for a backup from the middle of a growth, even long after its stages.
+  static func settingsOfGrowth(of cluster: Cluster) -> [Setting] {
+    let repair = "finish_growth \(cluster.replicationFactor) \(cluster.minInSyncReplicas)"
+    return [
+      ("RESTORE_REPAIR", cluster.hasGrown ? repair : ""),
+      ("GROWTH_STEPS", cluster.hasGrown ? table(of: cluster.lastGrowthSteps) : ""),
+    ]
+  }
+
+  private static func table(of steps: [Stage.Step]) -> String {
+    steps.map { step in
+      let brokers = step.brokers.isEmpty ? "local" : step.brokers.map(String.init).joined(separator: ",")
+      return "\(step.phase.rawValue) \(brokers) \(step.command)"
+    }.joined(separator: "\n")
   }
 
   /// One row for each step that changes something: its phase, and its sentence in the plan of `roll`.

@@ -146,7 +146,7 @@ import Testing
     #expect(try cluster.compose(5).contains("--no-initial-controllers") && !cluster.compose(5).contains("AUTO_JOIN"))
     #expect(
       try cluster.steps.contains("deployed local add_voters")
-        && !cluster.read("cluster.sh").contains("local set_replicas")
+        && !cluster.steps.joined().contains("set_replicas")
     )
   }
 

@@ -360,7 +360,8 @@ import Testing
     let text = try scratch.read("profiles/orders.yaml")
     #expect(text.contains("zones: [us-east-1a, us-east-1b, us-east-1c]\n"))
     #expect(
-      text.contains("\nsecurity: {}\n") && text.contains("\nroute53: {}\nalarms: {email: ops@example.com}\n"),
+      text.contains("\nsecurity: {}\n")
+        && text.contains("\nroute53: {}\nalarms: {email: ops@example.com, backup: true}\n"),
       "\(text)"
     )
     #expect(text.contains("\nbackup: {days: 7}\n") && !text.contains("cloudformation"), "\(text)")

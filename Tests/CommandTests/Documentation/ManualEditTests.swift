@@ -2,11 +2,18 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Makes each profile edit of the manual in the README's two clusters, while they run.
+/// Makes each profile edit of the manual in the README's two clusters and in the tutorial's, while they run.
 ///
-/// An edit is a block `yaml edit=CLUSTERS`: `quickstart`, `orders` or `both`; `secured` for both with `security`; or `next` to continue
-/// from the previous edit. If a `text` block follows its `render`, the output must have that text, where `…` stands for anything.
+/// An edit is a block `yaml edit=CLUSTERS`, with a key of `targets`, or `next` to continue from the previous edit. If a `text` block
+/// follows its `render`, the output must have that text, where `…` stands for anything. The page must name each warning's id.
 @Suite(.waiting) struct ManualEditTests {
+  private static let all = ["quickstart", "orders", "tutorial"]
+  /// For `secured`, the README's clusters get `security` first.
+  private static let targets = [
+    "quickstart": ["quickstart"], "orders": ["orders", "tutorial"], "unsecured": ["orders"], "both": all,
+    "secured": all,
+  ]
+
   private static let merge = """
     import sys, yaml
     def merged(old, new):
@@ -17,16 +24,22 @@ import Testing
     yaml.safe_dump(profile, open(sys.argv[1], "w"), sort_keys=False)
     """
 
-  private func running(_ cluster: String, isSecured: Bool) throws -> Scratch {
+  private func name(of target: String) -> String { target == "tutorial" ? "orders" : target }
+
+  private func running(_ target: String, isSecured: Bool) throws -> Scratch {
+    let cluster = name(of: target)
     let scratch = try Scratch()
     try scratch.write(MarkdownPage.read("profiles/quickstart.yaml"), to: "profiles/quickstart.yaml")
     try scratch.write("echo hello\n", to: "profiles/company.sh")
-    let creation = try MarkdownPage("README.md").code("init").prefix { $0 != "\n" }
+    let creation = try MarkdownPage(target == "tutorial" ? "docs/tutorial.md" : "README.md").code("init").replacing(
+      "\\\n",
+      with: ""
+    ).prefix { $0 != "\n" }
     let outcome = try scratch.shell(
       """
       ZONE=Z0765432QRSTUVWXYZABC
       \(cluster == "orders" ? creation.replacing("kafka-cloud-init", with: "\"$PROGRAM\"") : "")
-      sed -i 's/^draft:.*/\(isSecured ? "security: {}" : "")/' profiles/\(cluster).yaml
+      sed -i 's/^draft:.*/\(isSecured && target != "tutorial" ? "security: {}" : "")/' profiles/\(cluster).yaml
       "$PROGRAM" render \(cluster)
       """
     )
@@ -47,21 +60,27 @@ import Testing
 
   @Test(
     arguments: MarkdownPage.paths.filter { (try? MarkdownPage.read($0).contains(" edit=")) ?? true },
-    ["quickstart", "orders"]
+    all
   )
-  func `each edit renders, removes nothing unasked, and prints what the page says`(path: String, cluster: String) throws
+  func `each edit renders, reaches the nodes whole, and prints what the page says`(path: String, target: String) throws
   {
-    let blocks = try MarkdownPage(path).blocks
+    let (page, cluster) = (try MarkdownPage(path), name(of: target))
+    let blocks = page.blocks
     var current: Scratch?
     for (index, block) in blocks.enumerated() {
       guard let clusters = block.edit else { continue }
-      try #require(["quickstart", "orders", "both", "secured", "next"].contains(clusters))
       if clusters != "next" {
-        current =
-          [cluster, "both", "secured"].contains(clusters) ? try running(cluster, isSecured: clusters == "secured") : nil
+        let applies = try #require(Self.targets[clusters]).contains(target)
+        current = applies ? try running(target, isSecured: clusters == "secured") : nil
       }
       guard let scratch = current else { continue }
+      let before = try NodeSettings.all(of: cluster, in: scratch)
       let printed = try render(block.text, of: cluster, in: scratch)
+      for (broker, node) in try NodeSettings.all(of: cluster, in: scratch) {
+        #expect(node.unexplainedDifferences(from: before[broker] ?? node) == [], "broker \(broker): \(block.text)")
+      }
+      let warnings = printed.matches(of: /warning: .*\[([a-z-]+)\]\n/).map(\.1)
+      #expect(warnings.filter { !page.text.contains("`\($0)`") } == [], "\(block.text)")
       #expect(clusters == "next" || !printed.contains(/service-gone|removed-user/), "\(block.text)\(printed)")
       let following = blocks[(index + 1)...].first { $0.language != "sh" || !$0.text.hasPrefix("kafka-cloud-init ") }
       guard let shown = following, shown.language == "text", shown.text.contains(/…|docs\//) else { continue }

@@ -161,7 +161,7 @@ import Testing
       count
       """
     let found = try follow(MarkdownPage("README.md").code("init"), after: after)
-    #expect(found == Self.group + "kafka-orders-broker-1-down\n12 1 1 3 1 1 1\n0 0 0 0 0 0 0\n")
+    #expect(found == Self.group + "kafka-orders-broker-1-down\n13 1 1 3 1 1 1\n0 0 0 0 0 0 0\n")
   }
 
   @Test func `without route53, a group gets its DNS records, and status shows its instances that have no volume yet`()

@@ -38,6 +38,7 @@ BOOTSTRAP_SERVERS='kafka-1.example.internal:9094,kafka-2.example.internal:9094,k
 STOPPED_COST='32'
 ALARMS=''
 ALARM_STACK=''
+BACKUP_ALARM_PARAMETER=''
 ADVERTISED_PORT=''
 ADVERTISED_FIELD=''
 CLIENT_EXAMPLES='
@@ -94,6 +95,8 @@ MIGRATING=''
 UI='kafka-ui 1 8080 https://localhost:8080 admin KAFKA_UI_PASSWORD'
 MOUNT='/data'
 TUNNEL_PORT=''
+RESTORE_REPAIR=''
+GROWTH_STEPS=''
 PARAMETERS='Vpc Clients SubnetEuWest1a:eu-west-1a SubnetEuWest1b:eu-west-1b SubnetEuWest1c:eu-west-1c Broker1VolumeId:1 Broker2VolumeId:2 Broker3VolumeId:3 AuthorityKeyId:key'
 SCALING_GROUPS='secured-kraft-broker-1 1 
 secured-kraft-broker-2 1 

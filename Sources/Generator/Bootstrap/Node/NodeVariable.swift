@@ -11,7 +11,7 @@ package struct NodeVariable: Sendable {
     case ifItemAdded
     /// The same, but only if the compose file has changed too: nodes from before version 0.10 do without the variable.
     case ifServiceAdded
-    /// The render manifest omits the value, because a running node can keep its old one, or another setting shows the change.
+    /// The render manifest omits the value, because a running node can keep its old one, or another setting or `BootNeeds` shows the change.
     case never
   }
 

@@ -85,7 +85,7 @@ extension Cluster {
     add(managedZone == nil ? 0 : 1, "hosted zone", each: PriceList.hostedZone, whileStopped: true)
     add(caKeyAlias == nil ? 0 : 1, "KMS key", each: PriceList.key, whileStopped: true)
     let alarms = Alarm.all(of: self)
-    let metrics = Set(alarms.map { "\($0.metric) \($0.brokerID ?? -1)" })
+    let metrics = Set(alarms.filter { !$0.watchesBackups }.map { "\($0.metric) \($0.brokerID ?? -1)" })
     add(alarms.count, "CloudWatch alarm", each: PriceList.alarm, whileStopped: true)
     add(metrics.count, "CloudWatch metric", each: PriceList.metric, whileStopped: false)
     if let backupCost {

@@ -8,7 +8,7 @@ package enum AlarmReceiver: Sendable {
   case topic(String)
 }
 
-/// A CloudWatch alarm on one of the metrics that the `alarms` boot step publishes.
+/// A CloudWatch alarm on a metric of the `alarms` boot step, or of the backup policy.
 package struct Alarm: Sendable {
   /// The name without the cluster prefix, such as `broker-1-down`.
   package let name: String
@@ -33,7 +33,7 @@ package struct Alarm: Sendable {
     /// The alarm keeps its state, so that it sends no OK when the nodes that reported the problem fail too.
     case ignore
     case breaching
-    /// For a metric that nodes send only while there is a problem.
+    /// For a metric that is sent only while there is a problem.
     case notBreaching
   }
 
@@ -58,6 +58,18 @@ package struct Alarm: Sendable {
     self.missingData = missingData
     self.alarmDescription = what
   }
+
+  /// The name begins with `broker-`, so that the operator's policies of earlier versions cover it.
+  private static let backups: Alarm = Alarm(
+    "broker-backups",
+    "SnapshotsCreateFailed",
+    minutes: 60,
+    missingData: .notBreaching,
+    "A daily snapshot of a data volume failed. Run: cluster.sh status"
+  )
+
+  /// Whether Data Lifecycle Manager publishes the metric, for the backup policy.
+  package var watchesBackups: Bool { name == Self.backups.name }
 
   /// IAM wildcard patterns that together match every alarm's name.
   package static let namePatterns = ["broker-*", "certificates", "offline-*", "renewal", "under-*"]
@@ -123,7 +135,8 @@ package struct Alarm: Sendable {
       missingData: .notBreaching,
       "A node's daily certificate renewal failed. To see why, run on each node: sudo kafka-node status"
     )
-    let ofAll = ofBrokers + (cluster.isSecured ? [certificates, renewal] : []) + [offline]
+    let ofFeatures = (cluster.hasBackupAlarm ? [backups] : []) + (cluster.isSecured ? [certificates, renewal] : [])
+    let ofAll = ofBrokers + ofFeatures + [offline]
     if cluster.nodes.count == 1 { return ofAll }
     return ofAll + [
       Alarm(

@@ -29,7 +29,7 @@ package struct PrivateImage: Sendable, Hashable {
   }
 
   /// The distinct ECR images among `references`.
-  static func all(of references: [String]) -> [PrivateImage] {
+  package static func all(of references: [String]) -> [PrivateImage] {
     references.compactMap { PrivateImage($0) }.reduce(into: []) { images, image in
       if !images.contains(image) { images.append(image) }
     }

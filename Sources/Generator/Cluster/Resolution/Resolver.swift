@@ -98,6 +98,7 @@ struct Resolver {
       alarmReceiver: profile.alarms.flatMap { alarms in
         alarms.email.map { .email($0.value) } ?? alarms.topic.map { .topic($0.value) }
       },
+      hasBackupAlarm: profile.alarms?.watchesBackups.value == true && profile.backupDays != nil,
       backupDays: profile.backupDays
     )
     if let tunnel = profile.tunnel { cluster.add(tunnel) }

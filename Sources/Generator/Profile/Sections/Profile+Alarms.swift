@@ -16,6 +16,13 @@ extension Schema {
       example: "arn:aws:sns:eu-west-1:123456789012:ops",
       description: "ARN of an existing SNS topic to notify, instead of `email`"
     ),
+    Key(
+      "backup",
+      .boolean,
+      default: "false",
+      example: "true",
+      description: "whether a daily snapshot that fails fires an alarm; needs the top-level key `backup`"
+    ),
   ])
 
   /// The settings for daily snapshots of the data volumes.
@@ -34,12 +41,18 @@ extension Profile {
     package let email: Located<String>?
     /// The ARN of an SNS topic.
     package let topic: Located<String>?
+    package let watchesBackups: Located<Bool>
   }
 }
 
 extension Reader {
   mutating func alarms(in top: Object) -> Profile.Alarms? {
     guard let object = section("alarms", in: top) else { return nil }
-    return Profile.Alarms(location: object.location, email: text("email", in: object), topic: text("sns", in: object))
+    return Profile.Alarms(
+      location: object.location,
+      email: text("email", in: object),
+      topic: text("sns", in: object),
+      watchesBackups: booleanOrDefault("backup", in: object)
+    )
   }
 }

@@ -8,11 +8,24 @@ extension CloudFormation {
   package static func alarmTemplate(of cluster: Cluster) -> YAMLNode {
     var resources: Mapping = Mapping()
     addAlarms(of: cluster, in: nil, to: &resources)
-    return [
+    var template: Mapping = [
       "AWSTemplateFormatVersion": "2010-09-09", "Description": .string("Alarms of the Kafka cluster \(cluster.name)"),
-      "Resources": YAMLNode(.mapping(resources)).laidOut(from: 3),
     ]
+    if cluster.hasBackupAlarm {
+      // The other alarms must not depend on a backup policy that could not be created.
+      let parameter: YAMLNode = [
+        "Type": "String", "Default": "", "AllowedPattern": "(policy-[A-Za-z0-9]+)?",
+        "Description": "ID of the cluster's policy in Data Lifecycle Manager. Without it, there is no backup alarm.",
+      ]
+      let isSet: YAMLNode = ["Fn::Not": [["Fn::Equals": [ref(AlarmStack.policyParameter), ""]]]]
+      template["Parameters"] = [AlarmStack.policyParameter: parameter]
+      template["Conditions"] = [backupCondition: isSet.inFlow]
+    }
+    template["Resources"] = YAMLNode(.mapping(resources)).laidOut(from: 3)
+    return YAMLNode(.mapping(template))
   }
+
+  private static let backupCondition: String = "HasBackupPolicy"
 
   /// Adds the CloudWatch alarms and their SNS topic.
   ///
@@ -32,16 +45,20 @@ extension CloudFormation {
         ],
       ]
     }
+    let policy = ref(stack == nil ? AlarmStack.policyParameter : "Backup")
     for alarm in Alarm.all(of: cluster) {
       var properties: Mapping = [
         "AlarmName": .string("\(cluster.stackName)-\(alarm.name)"), "AlarmDescription": .string(alarm.alarmDescription),
-        "Namespace": .string(cluster.stackName), "MetricName": .string(alarm.metric),
+        "Namespace": .string(alarm.namespace(in: cluster)), "MetricName": .string(alarm.metric),
       ]
-      properties["Dimensions"] = alarm.brokerID.map { [["Name": "Broker", "Value": .string(String($0))]] }
+      properties["Dimensions"] = alarm.dimension(policy: policy).map {
+        [["Name": .string($0.name), "Value": $0.value]]
+      }
       for (name, value) in alarm.condition { properties[name] = value }
       properties["AlarmActions"] = [topic]
-      properties["OKActions"] = [topic]
+      if alarm.notifiesOfOK { properties["OKActions"] = [topic] }
       var resource: Mapping = ["Type": "AWS::CloudWatch::Alarm"]
+      if alarm.watchesBackups && stack == nil { resource["Condition"] = .string(backupCondition) }
       resource["DependsOn"] = stack.map { stack in
         YAMLNode(.sequence(stack.groups(before: alarm).map { .string("\(key($0.nodeGroup))Group") }))
       }
@@ -49,18 +66,5 @@ extension CloudFormation {
       let words = alarm.name.bytewise.split(separator: "-").map { $0.prefix(1).uppercased() + $0.dropFirst() }
       resources["Alarm\(words.joined())"] = YAMLNode(.mapping(resource))
     }
-  }
-}
-
-extension Alarm {
-  /// The PutMetricAlarm arguments that decide when the alarm fires.
-  var condition: [(name: String, value: YAMLNode)] {
-    [
-      ("Statistic", firesBelowThreshold ? "Minimum" : "Maximum"), ("Period", 60),
-      ("EvaluationPeriods", .integer(window)),
-      ("ComparisonOperator", firesBelowThreshold ? "LessThanThreshold" : "GreaterThanOrEqualToThreshold"),
-      ("Threshold", .integer(threshold)),
-      ("TreatMissingData", .string(missingData.rawValue)),
-    ] + (minutes < window ? [("DatapointsToAlarm", .integer(minutes))] : [])
   }
 }

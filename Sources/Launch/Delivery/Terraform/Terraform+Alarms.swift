@@ -30,12 +30,14 @@ extension Terraform {
       var arguments: Mapping = [
         "alarm_name": .string("\(cluster.stackName)-\(alarm.name)"),
         "alarm_description": .string(alarm.alarmDescription),
-        "namespace": .string(cluster.stackName), "metric_name": .string(alarm.metric),
+        "namespace": .string(alarm.namespace(in: cluster)), "metric_name": .string(alarm.metric),
       ]
-      arguments["dimensions"] = alarm.brokerID.map { ["Broker": .string(String($0))] }
+      arguments["dimensions"] = alarm.dimension(policy: "${aws_dlm_lifecycle_policy.backup.id}").map {
+        [$0.name: $0.value]
+      }
       for (name, value) in alarm.condition { arguments[Self.snakeCase(name)] = value }
       arguments["alarm_actions"] = [topic]
-      arguments["ok_actions"] = [topic]
+      if alarm.notifiesOfOK { arguments["ok_actions"] = [topic] }
       let groups = stack.groups(before: alarm).map {
         YAMLNode.string("aws_autoscaling_group.\(Self.key($0.nodeGroup))")
       }

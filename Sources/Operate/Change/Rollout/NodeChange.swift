@@ -96,7 +96,9 @@ package struct NodeChange: Hashable, Sendable {
 
   /// Whether changing this render manifest entry requires a new instance.
   static func requiresNewInstance(_ key: String) -> Bool {
-    ["node.env.", "launch_template.", "user_data.", "write_files."].contains { key.bytewise.hasPrefix($0) }
+    [BootNeeds.prefix, "node.env.", "launch_template.", "user_data.", "write_files."].contains {
+      key.bytewise.hasPrefix($0)
+    }
       && key != "write_files.\(Security.aclsPath)" || key == NodeEntry.stepsKey
   }
 
@@ -114,6 +116,9 @@ package struct NodeChange: Hashable, Sendable {
         {
           variables.append(name)
         }
+      } else if let name = key.removingPrefix(BootNeeds.prefix).map(String.init) {
+        let isAdded = !Self.words(new[key], of: name).isSubset(of: Self.words(old[key], of: name))
+        if isAdded && !variables.contains(name) { variables.append(name) }
       } else if let name = key.removingPrefix("launch_template.") {
         add(.replacement, .launchTemplate(String(name)))
       } else if let name = key.removingPrefix("user_data.") {

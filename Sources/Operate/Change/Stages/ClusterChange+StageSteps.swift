@@ -154,18 +154,9 @@ extension ClusterChange {
   }
 
   private var addingNodes: [Step] {
-    let declared = cluster.topics.map { "\($0.name.value):\($0.replicas.value) " }.joined()
-    let replicas = "set_replicas \(declared):\(cluster.replicationFactor)"
-    let sharesCA = cluster.security?.parameter != nil
-    let node = Array(brokers.prefix(1))
-    return (sharesCA ? [Step(.check, "check_ca_parameter")] : []) + addingVoters + [
-      // With the new replicas in sync, clients do not notice the restart of the first broker.
-      Step(.deployed, replicas),
-      // Until its restart, the first node created topics with its old replication factor.
-      Step(.finish, replicas),
-      Step(.finish, on: node, "set_default_min_isr \(cluster.minInSyncReplicas)"),
-      Step(.finish, on: node, "set_internal_min_isr \(cluster.transactionMinInSyncReplicas)"),
-    ] + (sharesCA ? [Step(.finish, on: brokers, "remove_own_ca")] : [])
+    let checks = cluster.security?.parameter != nil ? [Step(.check, "check_ca_parameter")] : []
+    // With the new replicas in sync, clients do not notice the restart of the first broker.
+    return checks + addingVoters + [Step(.deployed, cluster.replicationCommand)] + cluster.lastGrowthSteps
   }
 
   private func closingPlaintext(_ zooKeeper: String, _ useListener: String) -> [Step] {

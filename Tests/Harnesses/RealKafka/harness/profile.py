@@ -45,6 +45,8 @@ class Node:
         launch = folder if (folder / "user-data.yaml").exists() else folder.parent / "brokers"
         self.document = (launch / "user-data.yaml").read_bytes()
         self.files = written_files(self.document)
+        if (bundle := folder.parent / "bundle.sh").exists():
+            self.files |= bundled_files(bundle.read_text())
         encoded = launch / "user-data.gz.base64"
         self.pasted = base64.b64decode(encoded.read_bytes()) if encoded.exists() else self.document
         self.compose = (folder / "docker-compose.yml").read_text()
@@ -55,7 +57,7 @@ class Node:
         self.services = re.findall(r"^  ([\w-]+):$", self.compose, re.M)
         self.release = re.search(r"image: \S+/cp-(?:kafka|server):(\S+)", self.compose)[1]
         self.containers = sorted(re.findall(r"container_name: (\S+)", self.compose))
-        advertised = re.search(r"KAFKA_ADVERTISED_LISTENERS: (\S+)", self.compose)[1].split(",")
+        advertised = re.search(r"KAFKA_ADVERTISED_LISTENERS: (\w+://\S+)", self.compose)[1].split(",")
         self.listeners = dict(listener.split("://") for listener in advertised)
         # Use the SASL client listener if there is one, otherwise the first listener that is not on localhost.
         self.bootstrap = self.listeners.get("CLIENT") or next(address for address in self.listeners.values() if "localhost" not in address)
@@ -106,6 +108,12 @@ def written_files(document):
     for path, text in re.findall(r"(?:/dev/stdin|cat >>) (\S+) << 'EOF'\n(.*?)EOF\n", files["/etc/kafka-node/support.sh"], re.S):
         files[path] = files.get(path, "") + text
     return files
+
+
+def bundled_files(bundle):
+    """The text of each file that `install_bundle` writes, by path."""
+    words = shlex.split(bundle.partition("install_bundle() {")[2])
+    return {words[index + 1]: words[index - 1] for index, word in enumerate(words) if word == ">"}
 
 
 def replaced(user_data, pattern, replacement):

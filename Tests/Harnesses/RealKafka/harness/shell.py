@@ -32,7 +32,7 @@ case $1 in
   kill) exec request kill "$BROKER_ID" "$4" "$3" ;;
   restart) exec request restart "$BROKER_ID" "$2" ;;
   ps) [[ $2 != -q ]] || ls -d "/proc/$(cat "/etc/kafka-node/${4:6:-1}.pid")/root" 2> /dev/null; exit 0 ;;
-  inspect) [ -e "/proc/$(cat "/etc/kafka-node/${!#}.pid")/root" ] && echo true; exit ;;
+  inspect) [[ $3 != *RestartCount* ]] && [ -e "/proc/$(cat "/etc/kafka-node/${!#}.pid")/root" ] && echo true; exit ;;
   exec) shift; while [[ $1 = -* ]]; do shift; done ;;
   *) exit 0 ;;
 esac

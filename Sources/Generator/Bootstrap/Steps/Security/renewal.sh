@@ -15,7 +15,7 @@ step_renewal() {
 # Renews the certificates if they are due. Most containers read certificates only at startup, so this also restarts them before the
 # old certificates expire. The day of the restart depends on the broker id, so that the nodes restart on different days.
 step_renew-if-due() {
-  local days newest lagging
+  local days newest problems
   if is_due; then
     step_renew
   fi
@@ -26,8 +26,8 @@ step_renew-if-due() {
   if ((${days:-365} > 35 + BROKER_ID % 30 || newest <= days)); then
     return
   fi
-  lagging=$(topics --describe | count_under_replicated)
-  [ -z "$lagging" ] || fail "the restart for new certificates is postponed by a day because $lagging."
+  problems=$(check_kafka true '')
+  [ -z "$problems" ] || fail "the restart is postponed by a day:" $problems.
   systemctl --no-block restart kafka-node
 }
 

@@ -7,6 +7,7 @@ import YAML
 
 extension Diagnostic.ID {
   static let alarmReceiver: Self = .init("alarm-receiver")
+  static let alarmWithoutBackup: Self = .init("alarm-without-backup")
   static let noAlarms: Self = .init("no-alarms")
 }
 
@@ -37,6 +38,14 @@ struct AlarmRule: Rule {
         "`alarms` needs `email` or `sns`",
         at: alarms.location,
         help: "write `alarms: {email: ops@example.com}`"
+      )
+    }
+    if alarms.watchesBackups.value && context.profile.backupDays == nil {
+      diagnostics.error(
+        .alarmWithoutBackup,
+        "`alarms.backup` is true, but the cluster has no backups",
+        at: alarms.watchesBackups.location,
+        help: "add `backup: {days: 7}` at the top level, or set `alarms.backup` to false"
       )
     }
     let region = alarms.topic.map { $0.value.bytewise.split(separator: ":")[3] }

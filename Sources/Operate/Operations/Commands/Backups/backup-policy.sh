@@ -24,6 +24,7 @@ plan_backup() {
     plan_boundary "$BACKUP_ROLE"
   fi
   if [ "$BACKUP_KEY_POLICY" ]; then plan_step "Set the policy kafka-$CLUSTER-$REGION of the role $BACKUP_ROLE, for the volumes' KMS key."; fi
+  plan_backup_alarm "${planned_policy:-$policy}"
 }
 
 # Makes the Data Lifecycle Manager policy match the profile. A failure sets `backup_error`, which fails the command only at its
@@ -31,13 +32,17 @@ plan_backup() {
 make_backup() {
   if [ "$BACKUP_TAG" ]; then
     record_resource backups "$BACKUP_TAG"
-    (AWS_MAX_ATTEMPTS=2 update_backup_policy) 2> "$scratch/backup" ||
+    if (AWS_MAX_ATTEMPTS=2 update_backup_policy) 2> "$scratch/backup"; then
+      update_backup_alarm "$(< "$scratch/backup-policy")"
+    else
       backup_error=$(grep -m 1 . "$scratch/backup" || echo 'the AWS CLI failed')
+    fi
   else
     remove_backup || log "Warning: could not delete the backup policy. The error is shown above."
   fi
 }
 
+# Saves the policy's ID in the file backup-policy.
 update_backup_policy() {
   local policy role=''
   policy=${planned_policy:-$(find_backup_policy)} || return
@@ -57,11 +62,12 @@ update_backup_policy() {
   fi
   if [[ $BOUNDARY || -z $policy ]]; then role=$(aws iam get-role --role-name $BACKUP_ROLE --query Role.Arn) || return; fi
   if [ "$policy" ]; then
+    echo "$policy" > "$scratch/backup-policy"
     aws dlm update-lifecycle-policy --policy-id "$policy" --state ENABLED --policy-details "$LIFECYCLE" ${role:+--execution-role-arn "$role"}
     return
   fi
   aws dlm create-lifecycle-policy --description "$BACKUP_NAME" --state ENABLED --tags "kafka-cluster=$CLUSTER" \
-    --execution-role-arn "$role" --policy-details "$LIFECYCLE" > /dev/null
+    --execution-role-arn "$role" --policy-details "$LIFECYCLE" --query PolicyId > "$scratch/backup-policy"
 }
 
 # check_retention_kept POLICY: the plan could not read this policy, so it has not asked whether backups may expire sooner.

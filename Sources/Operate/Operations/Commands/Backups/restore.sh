@@ -39,11 +39,12 @@ run_restore() {
   is_restoring=yes wait_healthy
   unfinished=''
   if [ "$SECURED" ]; then reconcile_passwords; fi
+  $RESTORE_REPAIR
   verify_restore
   check_backup_policy
   echo "Restored the cluster to $time (UTC). These volumes hold the previous data, and are billed until you delete them:"
   restore_volumes all "id!=$restored" | print_volumes
-  if [[ $requires = during/* ]]; then log "The backup was taken during the stage ${requires#*/}. To complete the stage, run $self roll."; fi
+  is_stage 'done' || log "The stage $STAGE_NAME is not complete. To complete the stage, run $self roll."
 }
 
 # A node that starts later than the others can't tell that they were restored too.
@@ -127,6 +128,9 @@ plan_restore() {
       plan_action detach "$volume" "Detach $volume by force if $instance is still shutting down after 10 minutes."
     done
   if [ "$SECURED" ]; then plan_step "Store the users' current passwords in Kafka."; fi
+  if [ "$RESTORE_REPAIR" ]; then
+    plan_step "If the backup is from the middle of the cluster's growth, add the missing voters and replicas, and raise min.insync.replicas."
+  fi
 }
 
 # Creates volumes from the snapshots, and sets `sources` to "BROKER VOLUME" rows. No node can claim these volumes yet.

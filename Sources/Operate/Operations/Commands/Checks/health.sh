@@ -27,7 +27,9 @@ is_healthy() {
   # A repair removes the old voter entry before it adds the new one, and can fail in between. Until add_voters has run, voters are
   # expected to be missing.
   if [[ -z $problems && $STAGE_REPAIR ]] && { is_stage voters-added || is_stage 'done'; }; then
-    problems=$(call_node "$instance" check_voters $(nodes broker "broker=$VOTERS" "broker!=$1") | cut -d , -f 1) || problems="$instance is unreachable"
+    problems=$(call_node "$instance" check_voters $VOTERS | cut -d , -f 1) || problems="$instance is unreachable"
+    # The quorum loses nothing with a broker that is not a voter, and the others cannot join until that broker is up.
+    if [[ $problems = *"broker $1 is not a voter"* ]]; then problems=''; fi
   fi
   if [ -z "$problems" ]; then
     healthy_since=${healthy_since:-$SECONDS}

@@ -184,9 +184,10 @@ delete_stack() {
   aws cloudformation delete-stack --stack-name "$STACK" && aws cloudformation wait stack-delete-complete --stack-name "$STACK"
 }
 
-create_alarm_stack() {
-  require_planned create "$ALARM_STACK"
-  aws cloudformation deploy --stack-name "$ALARM_STACK" --template-file alarms.yaml --no-fail-on-empty-changeset
+# deploy_alarm_stack create|update
+deploy_alarm_stack() {
+  require_planned "$1" "$ALARM_STACK"
+  aws cloudformation deploy --stack-name "$ALARM_STACK" --template-file alarms.yaml --no-fail-on-empty-changeset $alarm_options
 }
 
 delete_alarm_stack() {

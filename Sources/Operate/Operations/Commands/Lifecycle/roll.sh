@@ -2,6 +2,8 @@
 ## roll [--dry-run] [--new-image]
 ##   Apply the rendered changes by restarting or replacing one broker at a time. Brokers that are down go first, and the
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
+##   It first pulls any new container image on the running nodes, and restarts nothing if that fails. It only warns if a
+##   new instance may succeed, because it gets other credentials, another proxy or another architecture.
 ##   It starts an upgrade to a new release without asking. There is no way back, except to restore the snapshots that it takes first.
 ##   --dry-run prints one line "BROKER ACTION" for each outdated broker, and the plan on standard error. It exits with
 ##   status 1 if the roll would be refused.
@@ -34,9 +36,11 @@ run_roll() {
     report_topics
   fi
   review_plan
+  pull_images
   prepare_topics
   begin_stage
   apply "$BROKERS"
+  pull_images deployed
   [ "$steps" ] || grow_file_systems
   run_phase deployed
   check_templates "$replaced"
@@ -93,6 +97,7 @@ plan_brokers() {
     if [ "$action" ]; then plan_node_acl_risks "$(instances id "broker=$broker" state=running)"; fi
     if [[ $action != replace && $action != restart ]]; then continue; fi
     plan_compose_changes "$broker"
+    plan_pulls "$broker" "$action"
     if [[ $STAGE_NAME = add-nodes ]] && ! is_stage 'done'; then
       plan_step "Broker $broker goes down only after the copy. Topics with \`replicas: 1\` in the profile can be offline meanwhile."
       continue

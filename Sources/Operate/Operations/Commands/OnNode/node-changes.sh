@@ -1,4 +1,4 @@
-# On a node: installs files, restarts Kafka and reassigns partitions.
+# On a node: pulls images, installs files, restarts Kafka and reassigns partitions.
 # Prints the hashes of the compose file and the ACL file, then the lines that define the quorum and the users.
 describe_files() {
   local file
@@ -25,6 +25,17 @@ list_few_replicas() {
 }
 
 roll_rank() { if ! is_registered "$1"; then echo 0; elif is_quorum_leader "$1"; then echo 2; else echo 1; fi; }
+
+# pull_missing_image BROKER IMAGE PLATFORM: has the time limit, the credentials and the proxy of the boot steps.
+pull_missing_image() {
+  local setting error
+  is_registered "$1" 2> /dev/null || { echo "Skipped the pull, because broker $1 is down." && return; }
+  if docker image inspect "$2" &> /dev/null; then return; fi
+  while read -r setting; do export "${setting//[\"\']/}"; done < <(grep -is '^[a-z]*_proxy=' /etc/environment)
+  if error=$(HOME=/root timeout 15m docker pull --quiet ${3:+--platform "$3"} "$2" 2>&1); then return; fi
+  { echo "${error:-The pull did not finish within 15 minutes.}" && explain_pull_errors <<< "$error"; } >&2
+  return 1
+}
 
 # Prints the certificate of a new key, with which receive_file decrypts one file.
 create_file_key() { umask 077 && openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=node -keyout /run/kafka-node.seal 2> /dev/null; }
@@ -59,21 +70,33 @@ install_files() {
 
 # restart_kafka BROKER SECONDS: systemctl can return before Kafka has started, so this waits for the broker to register.
 restart_kafka() {
-  local end restart='systemctl restart kafka-node'
+  local restart='systemctl restart kafka-node'
   # Nodes launched by kafka-cloud-init 0.2 have no https.p12 for Schema Registry, so link it to node.p12.
   (cd "$MOUNT/.certificates/schema-registry" && [ ! -e https.p12 ] && ln -s node.p12 https.p12) 2> /dev/null
   # Leave the controllers stopped: a broker in migration mode exits if it connects to a new, empty controller quorum.
   if [ "$RESTARTS_ONLY_BROKER" ]; then restart='kafka-node compose up -d --no-deps broker'; fi
-  if timeout 900 $restart; then
-    end=$((SECONDS + $2))
-    until is_registered "$1" || ((SECONDS >= end)); do sleep 5; done
-    if is_registered "$1"; then return; fi
-  fi
+  if timeout 900 $restart && wait_until_registered "$@"; then return; fi
   echo "Broker $1 did not start. Its last log lines:"
   docker logs -n 99 broker 2>&1 | grep -v $'^\tat ' | tail -n 9
   journalctl -b -t kafka-node -n 3 -o cat
   find_causes
   return 1
+}
+
+# wait_until_registered BROKER SECONDS: gives up early only just after an exit, so a broker that recovers its logs gets all SECONDS. A healthy
+# broker can exit a few times in its first minute, until ZooKeeper is up and its previous session has expired.
+wait_until_registered() {
+  local start=$SECONDS exits before=''
+  until is_registered "$1"; do
+    ((SECONDS < start + $2)) || return
+    exits=$(timeout 20 docker inspect -f '{{.RestartCount}}' broker 2> /dev/null)
+    if [[ $exits && $before ]] && ((exits > before && exits >= 5 && SECONDS >= start + 60)); then
+      echo "The broker has exited $exits times."
+      return 1
+    fi
+    before=$exits
+    sleep 5
+  done
 }
 
 # Prints the name of the boot step that creates users and ACLs, if this node has it. The step is idempotent.

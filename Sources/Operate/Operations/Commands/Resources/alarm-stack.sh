@@ -1,6 +1,8 @@
-# Creates and deletes the stack that holds the alarms of a pasted cluster.
+# Creates, updates and deletes the stack that holds the alarms of a pasted cluster.
 # What make_alarms must do: `create`, `wait` or nothing.
 alarm_action=''
+# The options that give the stack the backup policy's ID, once that is known.
+alarm_options=''
 
 alarm_stack_status() {
   or_empty 'does not exist' aws cloudformation describe-stacks --stack-name "$ALARM_STACK" \
@@ -18,8 +20,11 @@ plan_alarms() {
     '' | REVIEW_IN_PROGRESS)
       # The user may have deployed them under another name.
       existing=$(or_empty "$ACCESS_DENIED" aws cloudwatch describe-alarms --alarm-names "${ALARMS%% *}" --query 'MetricAlarms[].[AlarmName]')
+      if [[ $existing && $BACKUP_ALARM_PARAMETER ]]; then
+        plan_step "The alarms are not in the stack $ALARM_STACK. In yours, set $BACKUP_ALARM_PARAMETER to the backup policy's ID, or there is no backup alarm."
+      fi
       if [ "$existing" ]; then return; fi
-      if (($(wc -c < alarms.yaml) > 51200)); then
+      if alarms_need_bucket; then
         plan_step "Create no alarms, because their template needs an S3 bucket. Once the brokers are up, run:" \
           "$(alarm_deployment_command) --s3-bucket BUCKET"
         return
@@ -37,12 +42,16 @@ plan_alarms() {
   esac
 }
 
-alarm_deployment_command() { echo "aws cloudformation deploy --region $REGION --stack-name $ALARM_STACK --template-file ${self%/*}/alarms.yaml"; }
+alarms_need_bucket() { (($(wc -c < alarms.yaml) > 51200)); }
+
+alarm_deployment_command() {
+  echo "aws cloudformation deploy --region $REGION --stack-name $ALARM_STACK --template-file ${self%/*}/alarms.yaml${alarm_options:+ $alarm_options}"
+}
 
 make_alarms() {
   local email error advice="All else is done. Read the stack's events in the CloudFormation console, delete it, and run $self $name again."
   if [ -z "$alarm_action" ]; then return; fi
-  if [ "$alarm_action" = create ] && ! error=$(create_alarm_stack 2>&1 > /dev/null); then
+  if [ "$alarm_action" = create ] && ! error=$(deploy_alarm_stack create 2>&1 > /dev/null); then
     log "$error"
     [[ $error =~ $ACCESS_DENIED ]] || fail "could not create the stack $ALARM_STACK. $advice"
     log "Warning: the cluster has NO ALARMS, because AWS denied their stack. An administrator must run: $(alarm_deployment_command)"
@@ -54,7 +63,28 @@ make_alarms() {
     log "Within two days, open the link that AWS sends to $email, or no alarm reaches you. If it has expired, delete the stack" \
       "$ALARM_STACK, and run this command again."
   fi
-  log "The brokers' down alarms can be in the state ALARM for their first ten minutes, until they have enough data."
+  log "After a first launch, each broker's down alarm fires once, because the minutes before its start have no metrics." \
+    "It returns to OK about 11 minutes after the broker is up."
+}
+
+# plan_backup_alarm POLICY: POLICY is empty if the plan creates it. A new stack gets its ID from make_alarms.
+plan_backup_alarm() {
+  local row status watched
+  [ "$BACKUP_ALARM_PARAMETER" ] && can_read_alarm_stack || return 0
+  row=$(or_empty 'does not exist' aws cloudformation describe-stacks --stack-name "$ALARM_STACK" \
+    --query "Stacks[].[StackStatus, Parameters[?ParameterKey=='$BACKUP_ALARM_PARAMETER'] | [0].ParameterValue || 'none']")
+  read -r status watched <<< "$row"
+  [[ ($status = CREATE_COMPLETE || $status = UPDATE_*) && $watched != "$1" ]] || return 0
+  plan_action update "$ALARM_STACK" "Deploy alarms.yaml to the stack $ALARM_STACK, because the policy of its backup alarm changes: $watched → ${1:-the new one}."
+}
+
+# update_backup_alarm POLICY: a failure only warns, because it must not stop a roll or a restore.
+update_backup_alarm() {
+  local bucket=''
+  alarm_options=${BACKUP_ALARM_PARAMETER:+--parameter-overrides $BACKUP_ALARM_PARAMETER=$1}
+  is_planned update "$ALARM_STACK" || return 0
+  if alarms_need_bucket; then bucket=' --s3-bucket BUCKET'; elif deploy_alarm_stack update > /dev/null; then return; fi
+  log "Warning: a failed backup sends NO ALARM until an administrator runs: $(alarm_deployment_command)$bucket"
 }
 
 plan_alarm_removal() {

@@ -31,12 +31,20 @@ reconcile_passwords() {
   fi
 }
 
-# Prints when the downloaded certificates of the given users expire.
+# Prints when the saved certificates of the given users expire, with a warning in their last 30 days.
 print_expiry() {
-  local user end
+  local user file end renewal
   for user; do
-    end=$(openssl x509 -noout -enddate -checkend 2592000 -in "secrets/$user/$user.pem" 2> /dev/null) || [ -z "$end" ] || printf 'Warning: '
-    if [ "$end" ]; then echo "The certificate of $user is valid until $(first <<< "${end#*=}"). To renew it, run $self connect $user."; fi
+    file=secrets/$user/$user.pem
+    end=$(openssl x509 -noout -enddate -in "$file" 2> /dev/null) || continue
+    renewal="To renew it, run $self connect $user. Then copy $user.pem again to the applications that use Schema Registry."
+    if [ "$CLIENT_PROTOCOL" = SSL ]; then renewal="To renew it, run $self connect $user. Then copy its settings to the applications again."; fi
+    if ! openssl x509 -noout -checkend 0 -in "$file" > /dev/null; then
+      echo "Warning: The certificate of $user EXPIRED on ${end#*=}. $renewal"
+      continue
+    fi
+    openssl x509 -noout -checkend 2592000 -in "$file" > /dev/null || printf 'Warning: '
+    echo "The certificate of $user is valid until ${end#*=}. $renewal"
   done
 }
 

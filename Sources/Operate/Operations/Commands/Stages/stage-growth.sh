@@ -90,6 +90,19 @@ add_controller() {
     ' sh "$identity" "$client_settings" "$server"
 }
 
+# check_growth REPLICATION_FACTOR MIN_ISR: reports what is left of a single broker's settings. Some topics may have one replica on purpose.
+check_growth() {
+  local defaults
+  defaults=$(broker_defaults --describe) || return
+  if (($2 > 1)) && [[ $defaults = *' min.insync.replicas=1 '* ]]; then
+    echo "the cluster-wide min.insync.replicas is 1"
+  elif (($1 > 1)); then
+    topics --describe | awk -F'\t' '
+      /Partition: / { if ($5 ~ /,/) replicated++; else if ($2 ~ / __consumer_offsets$/) offsets++; else single++ }
+      END { if (offsets || (single && !replicated)) print offsets + single " partitions have one replica" }'
+  fi
+}
+
 # The cluster-wide value overrides the brokers' files (Kafka documentation, "Eligible Leader Replicas").
 set_default_min_isr() { set_min_isr "$1" --entity-type brokers --entity-default; }
 

@@ -51,16 +51,18 @@ finish_stage() {
 }
 
 # run_phase PHASE [ADVICE]: with ADVICE, the first problem is fatal. Without it, each step is repeated until it succeeds.
-run_phase() {
+run_phase() { is_stage 'done' || run_steps_of "$STAGE_STEPS" "$@"; }
+
+# run_steps_of TABLE PHASE [ADVICE]
+run_steps_of() {
   local phase brokers command broker
-  if is_stage 'done'; then return; fi
   while read -r -u 3 phase brokers command; do
-    if [ "$phase" != "$1" ]; then continue; fi
+    if [ "$phase" != "$2" ]; then continue; fi
     if [ "$brokers" = local ]; then $command; continue; fi
     for broker in ${brokers//,/ }; do
-      if [ "${2-}" ]; then run_stage_step "$broker" $command || fail "$unmet_reason. $2."; else wait_until run_stage_step "$broker" $command; fi
+      if [ "${3-}" ]; then run_stage_step "$broker" $command || fail "$unmet_reason. $3."; else wait_until run_stage_step "$broker" $command; fi
     done
-  done 3<<< "$STAGE_STEPS"
+  done 3<<< "$1"
 }
 
 # run_stage_step BROKER FUNCTION ARGUMENT...: the node function prints nothing if it succeeds, and otherwise the reason.

@@ -1,4 +1,4 @@
-# Makes new controllers voters.
+# Makes new controllers voters, and completes a restored growth.
 # Makes the new controllers voters, once all of them have caught up: a quorum of two needs both. Does nothing while a broker has yet to
 # restart as a controller.
 add_voters() {
@@ -12,7 +12,7 @@ add_voters() {
   wait_until are_controllers_caught_up
   log "All controllers have caught up. Making them voters."
   for broker in $VOTERS; do wait_until run_stage_step "$broker" join_quorum "$(node "$broker" host)"; done
-  remember "stage $STAGE voters-added"
+  if [ "$STAGE_GROWS" ]; then remember "stage $STAGE voters-added"; fi
 }
 
 are_controllers_caught_up() {
@@ -25,8 +25,21 @@ repair_voters() {
   local broker step
   case $1 in
     *'old voter entry'*) step=repair_voter ;;
-    *'is not a voter'*) step=join_quorum ;;
+    *'is not a voter'*)
+      are_controllers_caught_up || { log_once "Waiting to add the voters: $unmet_reason" && return; }
+      step=join_quorum ;;
     *) return 0 ;;
   esac
   for broker in $VOTERS; do run_stage_step "$broker" $step "$(node "$broker" host)" || log_once "Waiting: $unmet_reason"; done
+}
+
+# finish_growth REPLICATION_FACTOR MIN_ISR: a backup from the middle of a growth has the same tags as a later one, so Kafka decides.
+finish_growth() {
+  local instance problem unfinished="Kafka is up, but its growth may be incomplete. Only this finishes it: $self restore $time"
+  run_stage_step "${BROKERS%% *}" check_voters $VOTERS || add_voters
+  instance=$(require_instance "${BROKERS%% *}")
+  problem=$(call_node "$instance" check_growth "$@") || fail "could not check the restored replicas. The error is shown above."
+  if [ -z "$problem" ]; then return; fi
+  log "The backup is from before the end of the growth: $problem. Completing the growth while Kafka runs."
+  run_steps_of "$GROWTH_STEPS" finish
 }
