@@ -41,6 +41,8 @@ class Internet:
         self.stand_ins = {GIT: Git} | dict.fromkeys(REGISTRIES, Registry) if has_kafka_runtime else {}
         self.stand_ins |= {SYSTEMS_MANAGER: SystemsManager} | dict.fromkeys(AWS, LocalAWS)
         self.aws_port, self.aws_callers = None, {}
+        # By a machine's address, that of its instance in the local API, which its DNS record then gets there.
+        self.instance_addresses = {}
         self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         if certificate:
             self.tls.load_cert_chain(certificate)
@@ -212,17 +214,22 @@ class LocalAWS(StandIn):
     def do_POST(self):
         api = http.client.HTTPConnection("127.0.0.1", self.server.aws_port)
         body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
-        api.request(self.command, self.path, body, dict(self.headers) | {"X-Amz-Security-Token": self.server.aws_callers[self.client_address[0]]})
+        machine = self.client_address[0]
+        in_lab, in_api = (f">{address}<".encode() for address in (machine, self.server.instance_addresses.get(machine, machine)))
+        body = body.replace(in_lab, in_api)
+        api.request(self.command, self.path, body, dict(self.headers) | {"X-Amz-Security-Token": self.server.aws_callers[machine], "Content-Length": len(body)})
         response = api.getresponse()
-        self.send(response.status, response.read(), [("Content-Type", response.getheader("Content-Type", "text/xml"))])
+        self.send(response.status, response.read().replace(in_api, in_lab), [("Content-Type", response.getheader("Content-Type", "text/xml"))])
 
     do_GET = do_POST
 
 
-class SystemsManager(StandIn):
-    """Serves signed GetParameter requests using the AWS JSON 1.1 protocol."""
+class SystemsManager(LocalAWS):
+    """Serves signed GetParameter requests using the AWS JSON 1.1 protocol, unless the machine is an instance of the local AWS API."""
 
     def do_POST(self):
+        if self.client_address[0] in self.server.aws_callers:
+            return super().do_POST()
         name = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["Name"]
         signed = self.headers.get("Authorization", "").startswith("AWS4-HMAC-SHA256 Credential=boot-test/")
         value = self.server.parameters.get(name)

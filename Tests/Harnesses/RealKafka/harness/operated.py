@@ -151,6 +151,13 @@ class Cluster:
         with self.lock:
             self.follow()
 
+    def take_daily_backup(self):
+        """Does what the backup policy does, which copies the volumes' tags. Returns the day."""
+        for volume, tags in self.api.rows("ec2 describe-volumes --filters Name=tag-key,Values=kafka-backup", "Volumes[].[VolumeId, to_string(Tags)]"):
+            specification = json.dumps([{"ResourceType": "snapshot", "Tags": json.loads(tags)}])
+            self.take_snapshot(self.api.aws(f"ec2 create-snapshot --volume-id {volume} --tag-specifications '{specification}'", "SnapshotId"), volume)
+        return time.strftime("%F", time.gmtime())
+
     def take_snapshot(self, snapshot, volume):
         """Copies a data volume at one instant, while the processes of all nodes are frozen."""
         processes = [process for machine in self.machines.values() for process in machine.processes.values()]

@@ -176,6 +176,10 @@ def delete(lab: Lab, user: Workstation) -> None:
         user.run("by-hand", "delete-preview", "delete-instances", "delete-settings", "delete-data")
     if is_group(user):
         user.run("by-hand", "delete-records", "delete-zone")
+    expect_empty_account(user)
+
+
+def expect_empty_account(user: Workstation) -> None:
     for call, query in [("ec2 describe-instances", "Reservations[].Instances[?State.Name!='terminated'][]"), ("iam list-roles", "Roles"),
                         ("ec2 describe-volumes", "Volumes[?Tags]"), ("ec2 describe-launch-templates", "LaunchTemplates"), ("sns list-topics", "Topics"),
                         ("ec2 describe-security-groups", "SecurityGroups[?GroupName!='default']"), ("cloudwatch describe-alarms", "MetricAlarms"),

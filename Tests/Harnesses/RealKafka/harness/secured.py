@@ -85,8 +85,7 @@ def proxied(lab):
 
 
 for name, profile, services in [("secured-dev", "kraft-dev", ["broker"]), ("secured-zookeeper", "dev", ["zookeeper", "broker"])]:
-    scenario(name, "unauthorized clients are rejected; an authorized user can write and read", profile=profile, options=secured_options(*services),
-             fast=name == "secured-dev")(secured)
+    scenario(name, "unauthorized clients are rejected; an authorized user can write and read", profile=profile, options=secured_options(*services))(secured)
     scenario(f"{name}-replaced", "after a replacement on the same volume, existing client credentials still work", after=name)(replaced_instance)
 scenario("secured-prod", "three nodes wait for their CA, form a quorum over TLS and reject unauthorized clients", profile="kraft-prod",
          options=secured_options("broker"))(secured_cluster)

@@ -4,6 +4,7 @@ import shlex
 
 from . import checks, local_api, manual
 from .asg import Account
+from .lab import Lab
 from .machine import Failed, Machine
 from .network import SLOTS
 from .places import checkout, program, sh
@@ -21,11 +22,14 @@ aws() {
 
 
 class Workstation(Account):
+    def __init__(self, lab: Lab) -> None:
+        self.profile = lab.profile.folder.parent / f"profiles/{lab.profile.name}.yaml"
+        self.slots, self.tasks, self.sizes = {}, set(), {}
+        super().__init__(lab)
+
     def launch(self) -> None:
-        self.profile = self.directory / f"profiles/{self.lab.profile.name}.yaml"
         self.profile.parent.mkdir()
         self.profile.write_text((checkout / "profiles" / self.profile.name).read_text())
-        self.slots, self.tasks, self.sizes = {}, set(), {}
         (self.directory / "variables").touch()
         self.edit(r"^(?:instance:\n|(?=data:))", f"instance:\n  image: {local_api.IMAGE}\n")
         self.render()

@@ -1,0 +1,127 @@
+"""The tutorial's cluster, from `init` to `delete`, with the commands of the manual."""
+import time
+
+from . import checks, manual, security
+from .checks import expect, expect_match
+from .connected import ConnectedWorkstation
+from .kafka import Client
+from .lab import Lab
+from .places import checkout, sh
+from .procedures import expect_empty_account, writing
+from .profile import settings
+from .runner import scenario
+
+ROLL = "kafka-cloud-init render orders\n./output/orders/cluster.sh roll"
+
+
+def client_of(user: ConnectedWorkstation, name: str) -> Client:
+    return Client(user.lab.profile.release, user.lab.profile.bootstrap, user.directory / f"output/orders/secrets/{name}/client.properties")
+
+
+def start_times(lab: Lab) -> dict[int, str]:
+    return {machine.node.id: machine.out("docker inspect -f '{{.State.StartedAt}}' broker controller") for machine in lab.machines}
+
+
+def roll_with(user: ConnectedWorkstation, mistake: str) -> str:
+    """Rolls out a wrong setting, and then the profile without it."""
+    user.shell(f"kafka-cloud-init render orders --set {mistake}")
+    printed = user.shell("./output/orders/cluster.sh roll", status=1)
+    expect_match(user.shell(ROLL), "No broker needs a restart", "the roll after the correction")
+    return printed
+
+
+@scenario("tutorial", "the secured Auto Scaling group is launched, and accepts a record from `connect` and from the Python producer", profile="orders",
+          options=settings("delivery=[launch-template]"), fast=True)
+def launch(lab: Lab) -> ConnectedWorkstation:
+    checks.need_client()
+    user = ConnectedWorkstation(lab)
+    user.create_files()
+    with user.followed():
+        expect_match(user.run("tutorial", "launch"), "^All brokers are up", "the launch")
+        expect_match(user.run("tutorial", "connect"), r"read it back.\nLogged in as client.*\nThe certificate of client is valid until", "the first record")
+        user.run("tutorial", "topic")
+        application = [checkout / ".build/python/bin/python", "-c", manual.block("docs/tutorial.md", "application")]
+        expect(sh(*application, cwd=user.directory / "output/orders/secrets/client"), "written\n", "the application's output")
+        user.client, user.records = client_of(user, "client"), ["hello"]
+        wrong = lab.folder / "wrong.properties"
+        wrong.write_text(user.client.settings.read_text().replace('password="', 'password="wrong'))
+        security.refuse("payments", "a wrong password", Client(lab.profile.release, lab.profile.bootstrap, wrong), "SaslAuthenticationException")
+        for machine in lab.machines:
+            machine.wait_for_boot()
+    watched = user.api.aws("cloudwatch describe-alarms --alarm-names kafka-orders-broker-backups", "MetricAlarms[0].Dimensions[0].Value")
+    expect(watched, user.api.aws("dlm get-lifecycle-policies", "Policies[].PolicyId"), "the policy of the backup alarm")
+    return user
+
+
+@scenario("tutorial-user", "a user is added during writes, without a restart, and gets only its own ACLs", after="tutorial")
+def add_user(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
+    before = start_times(lab)
+    with writing(lab, user):
+        user.edit("^security: .*\n", manual.block("docs/change.md", "users"))
+        expect_match(user.run("change", "add-user"), "^Logged in as shop", "the new user")
+        user.client.create_topic("orders", 1, 3)
+        client_of(user, "shop").write("orders", 1)
+        security.refuse("payments", "a user without that ACL", client_of(user, "shop"), "TopicAuthorizationException")
+    expect(start_times(lab), before, "the start times")
+    return user
+
+
+@scenario("tutorial-missing-image", "a roll to an image that doesn't exist ends with that cause, and restarts nothing", after="tutorial-user")
+def miss_image(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
+    before = start_times(lab)
+    with writing(lab, user):
+        printed = roll_with(user, f"services.broker.image=confluentinc/cp-kafka:{lab.profile.release}-typo")
+    expect_match(printed, r"manifest unknown[\s\S]*no broker was restarted", "the roll")
+    expect(start_times(lab), before, "the start times")
+    return user
+
+
+@scenario("tutorial-crash", "a broker that exits again and again gets its old compose file back early", after="tutorial-missing-image")
+def crash(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
+    before, started = start_times(lab), time.monotonic()
+    with writing(lab, user):
+        printed = roll_with(user, "broker.replica.selector.class=com.example.Missing")
+        lab.note(f"the failed roll and its correction took {time.monotonic() - started:.0f} s")
+    expect_match(printed, r"has exited \d+ times[\s\S]*Restored the previous configuration", "the roll")
+    expect(len(start_times(lab).items() - before.items()), 1, "the number of restarted brokers")
+    return user
+
+
+@scenario("tutorial-setting", "a setting and a new image are rolled out during writes", after="tutorial-crash")
+def change_setting(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
+    image = f"confluentinc/cp-kafka:{lab.profile.release}"
+    # Confluent also tags its images by architecture.
+    lab.internet.images[f"{image}.amd64"] = lab.internet.images.get(image)
+    with writing(lab, user):
+        user.edit("^broker:\n", f"services: {{broker: {{image: '{image}.amd64'}}}}\n{manual.block('docs/change.md', 'setting')}")
+        expect_match(user.shell(ROLL), r"(^Broker \d: pulling .*\n){3}[\s\S]*restarting Kafka", "the roll")
+    expect({machine.out("docker exec broker printenv KAFKA_LOG_RETENTION_HOURS") for machine in lab.machines}, {"720"}, "the new setting")
+    return user
+
+
+@scenario("tutorial-lost-instance", "the node that creates the users fails during writes, and the group replaces it unattended", after="tutorial-setting")
+def lose_instance(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
+    old = next(machine for machine in lab.machines if machine.node.id == 1)
+    facts = checks.facts(old)
+    with writing(lab, user):
+        time.sleep(20)
+        # A machine that is off while its instance runs would be started again.
+        old.shut_down = old.kill
+        user.api.aws(f"autoscaling terminate-instance-in-auto-scaling-group --instance-id {old.instance_id} --no-should-decrement-desired-capacity")
+        checks.wait_until(lambda: old not in lab.machines and len(lab.machines) == 3 and lab.machines[-1].is_on, 300, "the next instance")
+        new = lab.machines[-1]
+        new.wait_for_boot()
+        checks.wait_for_status(new, "^healthy$")
+    expect(checks.facts(new), facts, "the volume's files")
+    expect(new.out("docker exec broker printenv KAFKA_LOG_RETENTION_HOURS"), "720", "the new instance's setting")
+    client_of(user, "shop").write("orders", 1)
+    expect_match(user.shell("./output/orders/cluster.sh status"), "^healthy$", "the status")
+    return user
+
+
+@scenario("tutorial-delete", "`delete` leaves nothing in the account", after="tutorial-lost-instance")
+def delete(_: Lab, user: ConnectedWorkstation) -> None:
+    user.shell(manual.block("docs/tutorial.md", "delete"), typed="orders\n")
+    expect_empty_account(user)
+    expect(user.api.aws("ssm describe-parameters", "Parameters[?starts_with(Name, '/kafka')].Name"), "", "the parameters")
+    expect(user.api.aws("dlm get-lifecycle-policies", "Policies"), "", "the backup policies")
