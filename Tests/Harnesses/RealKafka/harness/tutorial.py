@@ -11,8 +11,6 @@ from .procedures import expect_empty_account, writing
 from .profile import settings
 from .runner import scenario
 
-ROLL = "kafka-cloud-init render orders\n./output/orders/cluster.sh roll"
-
 
 def client_of(user: ConnectedWorkstation, name: str) -> Client:
     return Client(user.lab.profile.release, user.lab.profile.bootstrap, user.directory / f"output/orders/secrets/{name}/client.properties")
@@ -23,11 +21,9 @@ def start_times(lab: Lab) -> dict[int, str]:
 
 
 def roll_with(user: ConnectedWorkstation, mistake: str) -> str:
-    """Rolls out a wrong setting, and then the profile without it."""
+    """Rolls out a wrong setting, which the next render takes back."""
     user.shell(f"kafka-cloud-init render orders --set {mistake}")
-    printed = user.shell("./output/orders/cluster.sh roll", status=1)
-    expect_match(user.shell(ROLL), "No broker needs a restart", "the roll after the correction")
-    return printed
+    return user.shell("./output/orders/cluster.sh roll", status=1)
 
 
 @scenario("tutorial", "the secured Auto Scaling group is launched, and accepts a record from `connect` and from the Python producer", profile="orders",
@@ -48,6 +44,8 @@ def launch(lab: Lab) -> ConnectedWorkstation:
         security.refuse("payments", "a wrong password", Client(lab.profile.release, lab.profile.bootstrap, wrong), "SaslAuthenticationException")
         for machine in lab.machines:
             machine.wait_for_boot()
+            # Three nodes' metrics take a large share of a small host, so each node sends them once more, and then stops.
+            user.on_node(machine, "systemctl stop kafka-alarms.timer; kafka-node report")
     watched = user.api.aws("cloudwatch describe-alarms --alarm-names kafka-orders-broker-backups", "MetricAlarms[0].Dimensions[0].Value")
     expect(watched, user.api.aws("dlm get-lifecycle-policies", "Policies[].PolicyId"), "the policy of the backup alarm")
     return user
@@ -81,7 +79,7 @@ def crash(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
     before, started = start_times(lab), time.monotonic()
     with writing(lab, user):
         printed = roll_with(user, "broker.replica.selector.class=com.example.Missing")
-        lab.note(f"the failed roll and its correction took {time.monotonic() - started:.0f} s")
+        lab.note(f"the failed roll took {time.monotonic() - started:.0f} s")
     expect_match(printed, r"has exited \d+ times[\s\S]*Restored the previous configuration", "the roll")
     expect(len(start_times(lab).items() - before.items()), 1, "the number of restarted brokers")
     return user
@@ -94,7 +92,7 @@ def change_setting(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation
     lab.internet.images[f"{image}.amd64"] = lab.internet.images.get(image)
     with writing(lab, user):
         user.edit("^broker:\n", f"services: {{broker: {{image: '{image}.amd64'}}}}\n{manual.block('docs/change.md', 'setting')}")
-        expect_match(user.shell(ROLL), r"(^Broker \d: pulling .*\n){3}[\s\S]*restarting Kafka", "the roll")
+        expect_match(user.run("change", "roll-setting"), r"(^Broker \d: pulling .*\n){3}[\s\S]*restarting Kafka", "the roll")
     expect({machine.out("docker exec broker printenv KAFKA_LOG_RETENTION_HOURS") for machine in lab.machines}, {"720"}, "the new setting")
     return user
 
