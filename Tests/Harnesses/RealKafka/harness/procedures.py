@@ -180,7 +180,9 @@ def delete(lab: Lab, user: Workstation) -> None:
 
 
 def expect_empty_account(user: Workstation) -> None:
-    for call, query in [("ec2 describe-instances", "Reservations[].Instances[?State.Name!='terminated'][]"), ("iam list-roles", "Roles"),
+    for call, query in [("ec2 describe-instances", "Reservations[].Instances[?State.Name!='terminated'][]"),
+                        # All backup policies of the account share that role.
+                        ("iam list-roles", "Roles[?RoleName!='AWSDataLifecycleManagerDefaultRole']"),
                         ("ec2 describe-volumes", "Volumes[?Tags]"), ("ec2 describe-launch-templates", "LaunchTemplates"), ("sns list-topics", "Topics"),
                         ("ec2 describe-security-groups", "SecurityGroups[?GroupName!='default']"), ("cloudwatch describe-alarms", "MetricAlarms"),
                         ("autoscaling describe-auto-scaling-groups", "AutoScalingGroups"), ("route53 list-hosted-zones", "HostedZones")]:

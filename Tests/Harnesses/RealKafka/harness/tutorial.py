@@ -117,7 +117,7 @@ def lose_instance(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
     return user
 
 
-@scenario("tutorial-delete", "`delete` leaves nothing in the account", after="tutorial-lost-instance")
+@scenario("tutorial-delete", "`delete` leaves nothing of the cluster", after="tutorial-lost-instance")
 def delete(_: Lab, user: ConnectedWorkstation) -> None:
     user.shell(manual.block("docs/tutorial.md", "delete"), typed="orders\n")
     expect_empty_account(user)
