@@ -71,6 +71,25 @@ import Testing
     expect(minimal + text + "\n", gives: .error("misplaced-key"))
   }
 
+  @Test(arguments: [
+    ("security: {users: {a: [{topic: a, type: deny}]}}", "denials are not supported"),
+    ("security: {users: {a: [{topic: a, permission: Deny}]}}", "denials are not supported"),
+    ("security: {users: {a: [{topic: a, type: allow}]}}", "every ACL allows"),
+    ("security: {users: {a: [{topic: a, hosts: [10.0.0.1]}]}}", "hosts are not supported"),
+    ("data: {volume: {id: a}}", "docs/move.md"), ("data: {snapshot_id: a}", "docs/move.md"),
+    ("data: {volume: vol-1}", "docs/move.md"),
+    ("data: {volume: {name: a}}", "allowed here"), ("topics: {a: {owner: b}}", "allowed here"),
+    ("backup: {type: a}", "allowed here"), ("route53: {zone: a}", "allowed here"),
+    ("listeners: [{name: A, port: 9092, encrypted: true}]", "allowed here"),
+    ("cloud_config: {owner: a}", "remove the key"),
+    ("instance: {count: 3}", "under `nodes`"), ("data: {volume: {owner: a}}", "under `data`"),
+    ("services: {broker: {config: {}}}", "top-level `broker`"),
+  ])
+  func `a common word is moved only to a related section`(_ text: String, _ help: String) {
+    let helps = diagnostics(of: minimal + text + "\n").compactMap(\.help)
+    #expect(helps.contains { $0.contains(help) }, "\(helps)")
+  }
+
   @Test func `a nested broker property gets its dotted name as a suggestion`() {
     expect(minimal + "broker: {log: «{»retention: {hours: 72}}}\n", gives: .error("wrong-type"))
   }

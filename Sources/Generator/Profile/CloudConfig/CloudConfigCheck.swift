@@ -26,7 +26,7 @@ extension Reader {
       )
       return
     }
-    if isMisplaced(entry, at: "", among: "a cloud-init key") { return }
+    if isMisplaced(entry, in: "cloud_config", at: "", among: "a cloud-init key") { return }
     checkUnknown(entry, CloudConfigKey.names, path: path)
   }
 

@@ -69,7 +69,7 @@ extension Reader {
 
   /// Reports a profile key in the wrong section, such as among the Kafka properties.
   ///
-  /// Returns whether the key was reported. The key is in `section`, and sections nested in `place` are suggested first.
+  /// Returns whether the key was reported. The key is in `section`, and synonyms in `place` are suggested first.
   mutating func isMisplaced(
     _ entry: Mapping.Entry,
     in section: String? = nil,
@@ -77,8 +77,13 @@ extension Reader {
     among others: String
   ) -> Bool {
     let isPath = entry.key.bytewise.contains(".") && Schema.profile.keys(on: entry.key) != nil
-    let home = isPath ? "to the top level of the profile" : Schema.sectionDescription(of: entry.key, relativeTo: place)
-    guard let help = home.map({ "move the key \($0)" }) ?? Self.synonym(entry, at: place).map({ "use `\($0)` instead" })
+    let home =
+      isPath
+      ? "to the top level of the profile" : Schema.sectionDescription(of: entry.key, relativeTo: section ?? place)
+    let removal = Schema.isKey(entry.key) ? "remove the key" : nil
+    guard
+      let help = home.map({ "move the key \($0)" }) ?? removal
+        ?? Self.synonym(entry, at: place).map({ "use `\($0)` instead" })
     else { return false }
     diagnostics.error(
       .misplacedKey,
@@ -95,7 +100,7 @@ extension Reader {
   mutating func intendedKey(by entry: Mapping.Entry, in section: Section, from absent: [String], at place: String)
     -> String?
   {
-    if Schema.advice(on: entry.key, at: place) != nil { return nil }
+    if Schema.advice(on: entry, at: place) != nil { return nil }
     if let path = Self.synonym(entry, at: place) {
       let name = path.removingPrefix(place.isEmpty ? "" : place + ".").map(String.init)
       // Use the synonym only if it accepts a single value. A list or mapping from another tool probably has a different
@@ -148,12 +153,14 @@ extension Reader {
   private mutating func likelyMistake(_ entry: Mapping.Entry, in section: Section, place: String, meant: String?)
     -> Mistake?
   {
-    if let example = Self.namedNodes(entry) { return .listOfHosts(example: example) }
+    if Schema.isRelated("nodes", to: place), let example = Self.namedNodes(entry) {
+      return .listOfHosts(example: example)
+    }
     if meant == nil, let advice = Self.advice(onTurningOff: entry, at: place) { return .wellKnown(advice: advice) }
     if ["", "nodes"].contains(place), let advice = Schema.unsupportedKeys[entry.key.lowercased()] {
       return .wellKnown(advice: advice)
     }
-    if let advice = Schema.advice(on: entry.key, at: place) { return .wellKnown(advice: advice) }
+    if let advice = Schema.advice(on: entry, at: place) { return .wellKnown(advice: advice) }
     if let meant { return .misspelling(of: section[meant]) }
     if place == "topics.*" { return advice(onTopicSetting: entry).map(Mistake.wellKnown) }
     return place.isEmpty ? Self.synonym(entry, at: place).map(Mistake.synonym) : nil
@@ -171,7 +178,10 @@ extension Reader {
       return .misplaced(home: "under `broker`")
     }
     if let advice = Self.advice(onSetting: entry.key) { return .wellKnown(advice: advice) }
-    return synonym.map(Mistake.synonym) ?? .unrecognized
+    guard let synonym,
+      !Schema.isAmbiguous(entry.key, at: place) || Schema.isRelated(Schema.parent(of: synonym), to: place)
+    else { return .unrecognized }
+    return .synonym(of: synonym)
   }
 
   /// The entry's value at a path, as nested YAML, which is easier to follow than the dots.

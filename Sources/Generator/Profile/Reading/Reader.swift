@@ -85,7 +85,8 @@ struct Reader {
         node,
         path,
         (shape ?? .mapping(section)).description,
-        help: place.isEmpty ? Self.topLevelHelp(for: node) : key.flatMap { hint(node, for: $0) }
+        help: place.isEmpty
+          ? Self.topLevelHelp(for: node) : Schema.advice(onVolumeID: node) ?? key.flatMap { hint(node, for: $0) }
       )
       return nil
     }

@@ -8,6 +8,8 @@ extension Schema {
     let isKnown = key.bytewise.hasPrefix("x-") || ComposeSpecification.serviceKeys.contains { $0.keys.contains(key) }
     // `scale` shares the advice on `replicas`.
     if !isKnown || key == "scale" { return nil }
+    let upstream =
+      "define it and the broker in a compose file for `--upstream`; see docs/services.md#your-own-compose-file"
     let reason =
       switch key {
       case "hostname", "container_name":
@@ -22,7 +24,9 @@ extension Schema {
       case "logging": "all containers use the node's log driver; see docs/services.md#logs-in-cloudwatch"
       case "mem_limit", "mem_reservation", "deploy":
         "`heap` limits the memory of a Java service, and `on` selects its nodes"
-      default: "if the service needs it, define the service in a compose file, and pass that with `--upstream`"
+      case "entrypoint":
+        "put the service's configuration under `files`, and its arguments in `command`. If the service needs another entrypoint, \(upstream)"
+      default: "if the service needs this key, \(upstream)"
       }
     return "remove \(quoted(key)): \(reason)"
   }

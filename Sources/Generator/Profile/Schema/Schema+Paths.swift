@@ -53,11 +53,17 @@ extension Schema {
     return homes
   }()
 
+  static func isKey(_ name: String) -> Bool { sectionsByKey[name] != nil }
+
   /// Where a misplaced key belongs, as a phrase for a message, such as "under `instance`".
   ///
-  /// Sections nested inside `place` are preferred.
+  /// Sections nested inside `place` are preferred. Nil if only unrelated sections have the key.
   static func sectionDescription(of name: String, relativeTo place: String) -> String? {
-    guard let homes = sectionsByKey[name] else { return nil }
+    let homes = (sectionsByKey[name] ?? []).filter { home in
+      // A key such as `services` or `backup` means the top-level one, unless the other is nearby.
+      isRelated(home, to: place) || !isAmbiguous(name, at: place) && (home.isEmpty || !profile.has(name))
+    }
+    if homes.isEmpty { return nil }
     // Prefer sections that are nested in the current one. Make an exception for `instance`: a user who writes
     // `instance.size` could mean either the root volume or the data volume.
     let near = place.isEmpty || place == "instance" ? [] : homes.filter { $0.bytewise.hasPrefix(place + ".") }

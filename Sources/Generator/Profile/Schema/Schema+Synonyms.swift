@@ -1,4 +1,5 @@
 import Text
+import YAML
 
 /// The names that Docker Compose, Helm charts, Terraform modules and kops use for our profile keys.
 extension Schema {
@@ -26,7 +27,41 @@ extension Schema {
     }?.help
   }
 
+  /// Help text for an unknown key, based on its value too.
+  static func advice(on entry: Mapping.Entry, at place: String) -> String? {
+    let words = [entry.key, entry.value.scalar?.text ?? ""].map(plain)
+    let isDenial = words.contains { $0.bytewise.hasPrefix("deny") || $0.bytewise.hasPrefix("denied") }
+    if isDenial && place.bytewise.hasPrefix("security") { return denialHelp }
+    if place == "security.users.*[]" && words[1] == "allow" { return "remove the key: every ACL allows its operations" }
+    return advice(onVolumeID: entry.value) ?? advice(on: entry.key, at: place)
+  }
+
+  static func advice(onVolumeID value: YAMLNode) -> String? {
+    ["vol-", "snap-"].contains { value.scalar?.text.bytewise.hasPrefix($0) == true } ? existingVolumeHelp : nil
+  }
+
+  private static let denialHelp: String =
+    "denials are not supported: an ACL only allows, and everything else is denied. To deny access, remove the whole ACL, "
+    + "because without this key it grants access"
+  private static let existingVolumeHelp: String =
+    "a profile can't name an existing volume or snapshot. To bring a broker's data, see docs/move.md#take-over-a-hand-made-broker; "
+    + "to restore a backup, see docs/recover.md"
+
   private static let contextualAdvice: [(places: [String], words: String, help: String)] = [
+    (["security.users.*[]"], "allow allowed effect permissiontype aclpermissiontype except exclude", denialHelp),
+    (
+      ["security.users.*[]"], "host hosts hostname aclhost allowhost allowhosts address addresses ip ips sourceip cidr",
+      "hosts are not supported: without this key, the ACL applies from every address. Limit who can connect with `network.clients`"
+    ),
+    (["data", "data.volume"], "id ids existing existingvolume snapshot fromsnapshot", existingVolumeHelp),
+    (
+      ["", "data", "data.volume", "instance", "nodes", "nodes[]"], "volumeid volumeids snapshotid snapshotids",
+      existingVolumeHelp
+    ),
+    (
+      ["services.*"], "config configuration properties settings",
+      "set Kafka's properties under the top-level `broker`, and configure another service with `environment` or `files`"
+    ),
     (
       ["broker", "services"], "memory heapsize heapopts kafkaheapopts javaopts",
       "to set the broker's heap size, use `services.broker.heap`, such as `services: {broker: {heap: 4g}}`"
