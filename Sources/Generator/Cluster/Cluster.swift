@@ -136,6 +136,8 @@ package final class PlacedService: Sendable {
   package let firstIndex: Int
   /// The heap size set in the profile, in MiB.
   package let heap: Located<Int>?
+  /// A custom service's own `-Xmx` in MiB, if that exceeds `heap`; no generated file depends on it.
+  package let heapOption: Located<Int>?
   package let environment: [Setting]
 
   init(
@@ -145,6 +147,7 @@ package final class PlacedService: Sendable {
     on: Set<Int>?,
     firstIndex: Int,
     heap: Located<Int>?,
+    heapOption: Located<Int>?,
     environment: [Setting]
   ) {
     self.facts = facts
@@ -153,6 +156,7 @@ package final class PlacedService: Sendable {
     self.nodeIDs = on
     self.firstIndex = firstIndex
     self.heap = heap
+    self.heapOption = heapOption
     self.environment = environment
   }
 
@@ -168,6 +172,9 @@ package final class PlacedService: Sendable {
 
   /// The service's JVM heap size on a node, in MiB; nil if it has no heap.
   package func heap(on node: ClusterNode) -> Int? { heap?.value ?? facts.service.heap?.size(memory: node.memory) }
+
+  /// The heap size that Java may reach on a node, in MiB.
+  package func effectiveHeap(on node: ClusterNode) -> Int? { heapOption?.value ?? heap(on: node) }
 }
 
 extension Cluster {

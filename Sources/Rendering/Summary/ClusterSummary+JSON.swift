@@ -135,7 +135,7 @@ extension ClusterSummary {
       [
         "name": .string(placed.facts.service.name),
         "image": .string(placed.image.value),
-        "heap_mib": placed.heap(on: node).map(YAMLNode.integer) ?? .null,
+        "heap_mib": placed.effectiveHeap(on: node).map(YAMLNode.integer) ?? .null,
       ]
     }
     return [

@@ -135,8 +135,10 @@ package struct ClusterSummary {
     return Details(
       services: placed.map(\.facts.service.name),
       isInQuorum: node.controllerID != nil || node.zooKeeperServerID != nil,
-      heaps: placed.compactMap { service in service.heap(on: node).map { "\(service.facts.service.name) \($0)" } },
-      heapSum: cluster.heapSum(on: node),
+      heaps: placed.compactMap { service in
+        service.effectiveHeap(on: node).map { "\(service.facts.service.name) \($0)" }
+      },
+      heapSum: placed.compactMap { $0.effectiveHeap(on: node) }.reduce(0, +),
       memory: node.memory,
       otherPorts: entry.otherPorts.map { "\($0.port ?? $0.target) on \($0.address) (\($0.purpose))" }
     )
@@ -185,7 +187,7 @@ package struct ClusterSummary {
         "heaps",
         [
           "\(details.heapSum) of \(details.memory) MiB (\(details.heaps.joined(separator: ", "))); "
-            + "\(details.memory - details.heapSum) MiB left for the page cache"
+            + "\(max(0, details.memory - details.heapSum)) MiB left for the page cache"
         ]
       ),
       ("user-data", [userData]),

@@ -149,6 +149,116 @@ import Testing
     #expect(try run(["check"], app(settings)).contains("help: \(help)"))
   }
 
+  @Test(arguments: [
+    ("environment: {KARAPACE_BOOTSTRAP_URI: 'broker:29092', KARAPACE_REPLICATION_FACTOR: 1}", "warning"),
+    ("environment: {OPTS: -Dreplication.factor=1}", "note"), ("command: [topic, create, a, --replicas, '1']", "note"),
+    ("environment: {BROKERS: 'b.example.com:9092', TOPIC_REPLICATION_FACTOR: 1}", ""),
+    ("environment: {TOPIC_REPLICATION_FACTOR: -1, TOPIC_MIN_INSYNC_REPLICAS: 1, REPLICAS: 1}", ""),
+    ("environment: {BROKERS: 'broker:29092', CASSANDRA_REPLICATION_FACTOR: 1}", ""),
+    ("environment: {CONNECT_CONFIG_STORAGE_TOPIC: c, CONNECT_CONFIG_STORAGE_REPLICATION_FACTOR: 1}", ""),
+  ])
+  func `one replica is found in both kinds of service`(settings: String, expected: String) throws {
+    #expect(try severity(of: "topic-of-one-copy", app(settings)) == expected)
+    #expect(try severity(of: "topic-of-one-copy", "", upstream: settings) == expected)
+  }
+
+  private static let mirror = "a.bootstrap.servers=a.example:9092\nb.bootstrap.servers=broker:29092\n"
+
+  @Test(arguments: [
+    (mirror + "a->b.enabled=true\nreplication.factor = 1", "warning"),
+    (mirror + "b->a.enabled=true\nreplication.factor=1", ""),
+    (mirror + "a->b.enabled=true\na.config.storage.replication.factor=1\noffset-syncs.topic.replication.factor=1", ""),
+    (mirror + "a->b.offset-syncs.topic.replication.factor=1\noffset-syncs.topic.location=target", "warning"),
+    (#"{"kafka": {"replicationFactor": "1"}}"#, "note"), ("[kafka]\nreplication_factor = 1 # dev", "note"),
+    ("kafka:\n  replication:\n    factor: 1", "note"), ("ring: {replication_factor: 1}", ""),
+    ("! replication.factor=1\n// replication.factor=1\n/*\nreplication.factor=1\n*/\na=b # replication.factor=1", ""),
+  ])
+  func `one replica is found in a file, unless it is for another cluster`(file: String, expected: String) throws {
+    #expect(try severity(of: "topic-of-one-copy", app("files: {/a: \(file.debugDescription)}")) == expected)
+  }
+
+  @Test(arguments: [
+    ("topic-of-one-copy", "A: a", "note"), ("topic-of-one-copy", "KARAPACE_KARAPACE_REST: true", ""),
+    ("topic-of-one-copy", "KARAPACE_REPLICATION_FACTOR: 10", ""),
+    ("replication-factor", "KARAPACE_REPLICATION_FACTOR: 10", "note"),
+  ])
+  func `Karapace's default and too many replicas are reported`(id: String, variables: String, expected: String) throws {
+    #expect(try severity(of: id, "services: {app: {image: 'a/karapace:4', environment: {\(variables)}}}") == expected)
+  }
+
+  @Test(arguments: [("/a", "note"), ("/data/connect-plugins", "note"), ("/a, /connect-plugins/", "")])
+  func `a plugin path without the plugin directory is reported`(path: String, expected: String) throws {
+    let profile = "services: {connect: {environment: {CONNECT_PLUGIN_PATH: '\(path)'}}}"
+    #expect(try severity(of: "list-replaced", profile) == expected)
+  }
+
+  @Test(arguments: [
+    ("environment: {AWS_REGION: a}", "policies: [A]", "note"), ("files: {/a: 'type: aws_s3'}", "profile: a", "note"),
+    ("command: copy s3://a", "policies: [A]", "note"), ("command: copy s3://a", "", ""),
+    ("command: copy s3://a", "policies: [A], metadata_hop_limit: 2", ""),
+    ("command: copy s3://a, network_mode: host", "policies: [A]", ""),
+    ("environment: {AWS_SHARED_CREDENTIALS_FILE: /a}", "policies: [A]", ""),
+    ("environment: {DB: db.aws.example.com}", "policies: [A]", ""),
+  ])
+  func `a service that can't get the role is reported`(settings: String, instance: String, expected: String) throws {
+    #expect(try severity(of: "role-out-of-reach", app(settings) + "instance: {\(instance)}") == expected)
+  }
+
+  @Test func `a secured cluster is not told to raise the hop limit`() throws {
+    let profile = "instance: {policies: [A]}\nservices: {connect: {on: [1]}}\n"
+    #expect(try run(["check"], profile + "security: {}").contains("help: give the service its own AWS credentials"))
+    #expect(try severity(of: "role-out-of-reach", profile) == "")
+  }
+
+  @Test(arguments: [
+    ("environment: {KAFKA_HEAP_OPTS: -Xms1g -Xmx8G}", "warning"),
+    ("command: [java, '-XX:MaxHeapSize=8192m']", "warning"),
+    ("command: java -Xmx8g -Xmx64m", ""), ("environment: {JAVA_TOOL_OPTIONS: -Xmx8g, JAVA_OPTS: -Xmx65536k}", ""),
+    ("command: java -Xmx99999999999999999g", ""),
+  ])
+  func `-Xmx counts toward the node's memory`(settings: String, expected: String) throws {
+    #expect(try severity(of: "heaps-too-large", app(settings)) == expected)
+    #expect(try severity(of: "heaps-too-large", "", upstream: settings) == expected)
+  }
+
+  @Test func `-Xmx counts in the plan and against a limit, but changes no compose file`() throws {
+    let profile = app(#"files: {/jvm.options: "-Xmx300m\n#-Xmx1g"}"#)
+    #expect(try run(["plan"], profile).contains("app 300"))
+    #expect(try !run(["compose", "--node", "1"], profile).contains("JAVA_TOOL_OPTIONS"))
+    #expect(try severity(of: "memory-limit", "", upstream: "mem_limit: 200m, command: java -Xmx300m") == "warning")
+  }
+
+  @Test(arguments: [
+    ("stranger-asks", "servers=broker:29092", "note"), ("stranger-asks", "servers=broker:9094 # broker:29092", ""),
+    ("unreachable-broker", "servers=broker:39092", "note"), ("unreachable-broker", "servers=broker:29092", ""),
+  ])
+  func `a secured cluster's closed port is found in a file`(id: String, file: String, expected: String) throws {
+    #expect(try severity(of: id, app("files: {/a: '\(file)'}") + "security: {}") == expected)
+  }
+
+  @Test(arguments: [
+    ("7.5.0", "command: [connect-mirror-maker, /a]", "note"), ("5.0.0", "command: kafka-mirror-maker", "warning"),
+    ("7.5.0", "on: [1]", "error"), ("7.5.0", "command: sh /a, files: {/a: kafka-server-start /b}", "error"),
+  ])
+  func `only a server needs the cluster's release`(tag: String, settings: String, expected: String) throws {
+    let profile = "services: {app: {image: 'confluentinc/cp-kafka:\(tag)', \(settings)}}"
+    #expect(try severity(of: "other-release", profile) == expected)
+  }
+
+  @Test func `MirrorMaker is neither a server nor a Connect worker`() throws {
+    let settings = "command: connect-mirror-maker /a, environment: {\(Self.worker)}"
+    #expect(try severity(of: "unreachable-worker", app(settings)) == "")
+    let second = "user: a}, copier: {image: 'confluentinc/cp-kafka:7.5.0', \(settings)"
+    #expect(try severity(of: "other-release", "", upstream: second) == "note")
+  }
+
+  @Test(arguments: ["entrypoint: /bin/sh", "cap_add: [NET_ADMIN]"])
+  func `the help for a key that needs a compose file doesn't lead in a circle`(setting: String) throws {
+    #expect(try run(["check"], app(setting)).contains("define it and the broker in a compose file"))
+    let printed = try run(["check"], "", upstream: "ports: ['81:80'], \(setting)")
+    #expect(printed.contains("can do without") && printed.contains("publish it on `0.0.0.0`"))
+  }
+
   @Test func `other tools' names are accepted, and an image without a tag is the only error`() throws {
     #expect(try severity(of: "", app("environment: {discovery.type: a, CONSOLE-URL: b}")) == "")
     #expect(try severity(of: "", "services: {schema-registry-ui: {image: 'a/ui:1'}}") == "")

@@ -346,7 +346,10 @@ import YAML
 
   @Test(arguments: ["", "{environment: {CONNECT_GROUP_ID: own, CONNECT_PLUGIN_PATH: /own}}"])
   func `Connect loads plug-ins from the data volume, and profile variables take precedence`(_ more: String) throws {
-    let file = try composed(profile(nodes: 1, "services: {zookeeper: , broker: , connect: \(more)}"))
+    let file = try composed(
+      profile(nodes: 1, "services: {zookeeper: , broker: , connect: \(more)}"),
+      allowing: ["list-replaced"]
+    )
     #expect(file.list("connect", "volumes") == ["/data/connect-plugins:/connect-plugins"])
     let connect = file.environment("connect")
     #expect(

@@ -123,7 +123,11 @@ import YAML
     let job =
       "  init: {image: 'confluentinc/cp-kafka:8.3.0', «command»: 'kafka-topics --create --topic a --replication-factor 1'}\n"
     try expect(file("", job), for: Self.three, gives: .warning("topic-of-one-copy"))
-    try expect(file("", job.replacing("factor 1", with: "factor 12").filter { !"«»".contains($0) }), for: Self.three)
+    try expect(
+      file("", job.replacing("factor 1", with: "factor 12")),
+      for: Self.three,
+      gives: .note("replication-factor")
+    )
   }
 
   @Test func `variables of other ZooKeeper images are translated to Confluent's names`() throws {

@@ -21,6 +21,14 @@ extension Resolver {
     return service.facts
   }
 
+  func heapOption(_ settings: Profile.ServiceSettings) -> Located<Int>? {
+    var values = settings.environment.map { (name: $0.name.value, text: $0.value.value) }
+    values += settings.custom.files.map { ($0.path.value, $0.content) }
+    values.append(("command", settings.custom.command?.text ?? ""))
+    guard let size = HeapOption.size(in: values), size > settings.heap?.value ?? 0 else { return nil }
+    return Located(size, at: settings.name.location)
+  }
+
   private func port(_ port: Profile.CustomService.Port) -> CustomService.Port {
     func isOpen(_ audience: Profile.CustomService.Audience) -> Bool { port.openTo.contains { $0.value == audience } }
     var own = CustomService.Port(port: port.port.value, target: port.target, location: port.port.location)

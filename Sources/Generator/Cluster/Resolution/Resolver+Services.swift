@@ -65,6 +65,7 @@ extension Resolver {
       on: on,
       firstIndex: on?.compactMap { indices[$0] }.min() ?? 0,
       heap: settings.heap,
+      heapOption: facts.service.isCustom ? heapOption(settings) : nil,
       environment: settings.environment
     )
   }

@@ -112,7 +112,7 @@ extension ComposeFile {
       .noBroker,
       "the compose file has no service that runs a Kafka broker",
       at: (services.entries.first { runsKafkaImage($0) } ?? services.entries.first)?.keyLocation,
-      help: "use a compose file with a broker, such as docker-compose.yml from cp-all-in-one \(release.version)"
+      help: "add one to the file's `services`, such as `broker: {image: 'confluentinc/cp-kafka:\(release.version)'}`"
     )
   }
 

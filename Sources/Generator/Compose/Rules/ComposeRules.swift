@@ -33,6 +33,8 @@ enum ComposeRules {
     BrokerAddressRule(),
     ConnectWorkerRule(),
     CustomHeapRule(),
+    ReplacedListRule(),
+    InstanceRoleRule(),
   ]
 
   /// Run once all services are edited.
@@ -48,6 +50,7 @@ enum ComposeRules {
     PublishedPortRule(),
     ContainerNameRule(),
     LocalInputRule(),
+    HeapOptionRule(),
   ]
 
   /// Checks the broker's container against the listeners.

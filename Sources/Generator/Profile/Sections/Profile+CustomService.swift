@@ -51,6 +51,13 @@ extension Profile {
     package enum Command: Sendable {
       case words([Located<String>])
       case line(Located<String>)
+
+      package var text: String {
+        switch self {
+        case .words(let words): words.map(\.value).joined(separator: " ")
+        case .line(let line): line.value
+        }
+      }
     }
 
     package var ports: [Port] = []

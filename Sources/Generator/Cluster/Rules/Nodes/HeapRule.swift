@@ -1,11 +1,12 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Profile
 import Services
 import Text
 
 extension Diagnostic.ID {
-  static let heapsTooLarge: Self = .init("heaps-too-large", needs: ["nodes", "release", "services", "instance"])
+  private static let heapInputs: [String] = ["nodes", "release", "services", "instance"]
+  package static let heapsTooLarge: Self = .init("heaps-too-large", needs: heapInputs)
 }
 
 /// Checks that the JVM heaps fit in each node's memory.

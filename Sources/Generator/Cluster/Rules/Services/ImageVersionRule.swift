@@ -1,4 +1,4 @@
-import Catalog
+package import Catalog
 package import Diagnostics
 import Profile
 import Services
@@ -86,13 +86,16 @@ struct ImageVersionRule: Rule {
   ) {
     let image = placed.image.value
     if case .incompatible(let reason) = context.cluster.release.compatibility(of: image, for: nil) {
-      diagnostics.error(
-        .otherRelease,
-        "image `\(image)` \(reason)",
-        at: placed.image.location,
-        help: "use an image from release \(context.cluster.release.version)"
-      )
-    } else if reference.hasFloatingTag {
+      let (release, message) = (context.cluster.release, "image `\(image)` \(reason)")
+      let own = context.resolver.settings(ofName: placed.facts.service.name)?.custom
+      let files = own?.files.map { (path: $0.path.value, content: $0.content) } ?? []
+      if CommandRole(command: own?.command?.text ?? "", files: files) == .server {
+        let help = "use an image from release \(release.version)"
+        return diagnostics.error(.otherRelease, message, at: placed.image.location, help: help)
+      }
+      diagnostics.reportClientImage(reference, message, in: release, at: placed.image.location)
+    }
+    if reference.hasFloatingTag {
       diagnostics.error(
         .movingImage,
         "image `\(image)` has no fixed tag, so nodes could run different versions",
@@ -135,5 +138,34 @@ struct ImageVersionRule: Rule {
         "\(other ?? "")\(placed.facts.service.successor.map { "use `\($0)`" } ?? "remove the service"), or set "
         + "`services.\(name).image` to an image for \(node.architecture.rawValue)"
     )
+  }
+}
+
+extension DiagnosticCollector {
+  /// Reports an image from another release whose command starts no server.
+  package mutating func reportClientImage(
+    _ image: ImageReference,
+    _ message: String,
+    in release: Release,
+    at location: SourceRange?
+  ) {
+    // Kafka 4.0 (release 8.0) dropped the requests of clients before 2.1 (release 5.1). Source: KIP-896.
+    let versions = [image.leadingVersion ?? release.number, release.number].sorted()
+    if versions[0] < Version(5, 1, 0) && versions[1] >= Version(8, 0, 0) {
+      warning(
+        .otherRelease,
+        message,
+        at: location,
+        help: "use an image from release 5.1 to 7.9: Kafka 4 doesn't work with Kafka before 2.1"
+      )
+    } else {
+      note(
+        .otherRelease,
+        message,
+        at: location,
+        help:
+          "keep the image if the command runs only a client, such as MirrorMaker; a server needs release \(release.version)"
+      )
+    }
   }
 }

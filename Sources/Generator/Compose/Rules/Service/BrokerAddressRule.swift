@@ -30,7 +30,7 @@ struct BrokerAddressRule: Rule {
       }
       // A client needs only one address of a list, and a variable can override a file.
       let isCertain =
-        address.isCertain && !value.name.bytewise.hasPrefix("/")
+        address.isCertain && !value.isFile
         && brokerAddresses(in: value).allSatisfy { failure(of: $0, from: context, known: known) != nil }
       diagnostics.append(
         Diagnostic(
@@ -90,8 +90,9 @@ struct BrokerAddressRule: Rule {
     }
     if host == Service.broker.name || cluster.nodes.contains(where: { $0.host == host }) {
       guard let listener = cluster.listeners.first(where: { $0.port.value == address.port }) else {
-        // `ThirdPartyAccessRule` reports a plaintext port of a secured cluster. A node's other services have ports too.
-        return cluster.isSecured || host != Service.broker.name ? nil : "the broker has no listener on that port"
+        let isReported = !service.isBuiltIn && ThirdPartyAccessRule.closedPorts(of: cluster).contains(address.port)
+        // A node's other services have ports too.
+        return isReported || host != Service.broker.name ? nil : "the broker has no listener on that port"
       }
       let isLocal = listener.advertisedHosts.value.first == .localhost && !sharesNetwork
       return isLocal ? "that listener advertises `localhost`, which is the service's own container" : nil

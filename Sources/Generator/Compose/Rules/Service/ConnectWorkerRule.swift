@@ -11,7 +11,7 @@ extension Diagnostic.ID { static let unreachableWorker: Self = .init("unreachabl
 struct ConnectWorkerRule: Rule {
   func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
     if context.isBuiltIn || context.isOnEarlierNode || !context.isEnabled { return }
-    guard let worker = ConnectWorker(variables: context.userVariables) else { return }
+    guard let worker = ConnectWorker(variables: context.userVariables), context.role != .client else { return }
     checkAdvertisedHost(of: worker, in: context, into: &diagnostics)
     let usesOtherCluster = ComposeFile.hosts(in: worker.bootstrapServers).contains { host in
       host.bytewise.contains(".") && host != "127.0.0.1" && !context.cluster.nodes.contains { $0.host == host }

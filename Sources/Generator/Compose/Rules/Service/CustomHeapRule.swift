@@ -30,7 +30,7 @@ struct CustomHeapRule: Rule {
         .heapIgnored,
         "\(subject) if it gets the `-Xmx` of `\(value.name)`",
         at: heap.location,
-        help: "use `\(option)` there, because the check of the node's memory counts `heap`"
+        help: "use `\(option)` there, or remove `heap`"
       )
     } else if let launcher {
       diagnostics.append(

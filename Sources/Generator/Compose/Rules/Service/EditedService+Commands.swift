@@ -40,6 +40,10 @@ extension EditedService {
     }
   }
 
+  var role: CommandRole {
+    CommandRole(command: ServiceRecognition.command(of: result), files: userFiles.map { ($0.name, $0.text) })
+  }
+
   /// Whether the service is probably meant to run once and exit.
   var isJob: Bool {
     if isBuiltIn { return false }

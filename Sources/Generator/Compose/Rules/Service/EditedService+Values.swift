@@ -34,10 +34,10 @@ struct ServiceValue {
     return SourceRange(source: Source(name: range.source.name, bytes: []), line: range.line, column: range.column)
   }
 
-  /// The lines other than comments.
-  var lines: [Substring] {
-    text.bytewise.split(separator: "\n").filter { !$0.withoutLeadingSpace.bytewise.hasPrefix("#") }
-  }
+  var isFile: Bool { name.bytewise.hasPrefix("/") }
+  var lines: [Substring] { ConfigurationText.lines(of: text) }
+  /// The words of the text, after the name of a variable.
+  var words: [String] { (isFile ? [] : [name]) + ConfigurationText.words(of: text) }
 }
 
 /// What the user wrote for a service, whether in the profile or in a compose file.

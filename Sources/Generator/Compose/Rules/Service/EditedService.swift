@@ -40,6 +40,13 @@ struct EditedService {
   var isBuiltIn: Bool { placed?.facts.service.isCustom == false }
   /// Whether an earlier node has this service, with the same commands and variables from the user.
   var isOnEarlierNode: Bool { placed.map { $0.firstIndex < node.index } ?? false }
+  /// A key that the service probably can't do without, and that a profile doesn't accept.
+  var composeOnlyKey: String? {
+    [
+      "entrypoint", "cap_add", "devices", "extra_hosts", "privileged", "security_opt", "sysctls", "ulimits",
+      "working_dir",
+    ].first { original[$0] != nil }
+  }
   /// The variables that referred to an absent service and got a generated value.
   var regeneratedVariables: [Mapping.Entry] { variablesOfAbsentServices.filter { edit?.sets($0) == true } }
   /// The variables that referred to an absent service and are now unset.

@@ -40,19 +40,17 @@ struct ImageRule: Rule {
     }
     // Skip an image name that contains an unset variable: `LocalInputRule` reports it.
     if !ComposeFile.unsetVariables(in: text).isEmpty { return }
-    checkVersion(of: text, at: image.location, name, as: placed, in: cluster, into: &diagnostics)
+    checkVersion(of: text, at: image.location, in: context, into: &diagnostics)
     checkArchitecture(of: text, at: image.location, name, on: node, into: &diagnostics)
   }
 
   private func checkVersion(
     of image: String,
     at location: SourceRange?,
-    _ name: String,
-    as placed: PlacedService?,
-    in cluster: Cluster,
+    in service: EditedService,
     into diagnostics: inout DiagnosticCollector
   ) {
-    let release = cluster.release
+    let (name, placed, release) = (service.name, service.placed, service.cluster.release)
     let subject = "image \(quoted(image)) of service `\(name)`"
     if let fault = ImageGrammar.syntaxError(in: image) {
       diagnostics.error(.badImage, "invalid \(subject)", at: location, help: fault)
@@ -71,6 +69,9 @@ struct ImageRule: Rule {
         help: "set `release: \(version.text)` in the profile"
       )
       return
+    case .incompatible(let reason)
+    where placed == nil && service.role != .server && !ImageReference(image).hasFloatingTag:
+      return diagnostics.reportClientImage(ImageReference(image), "\(subject) \(reason)", in: release, at: location)
     case .incompatible(let reason): (id, message) = (.otherRelease, "\(subject) \(reason)")
     case .floatingTag:
       (id, message) = (

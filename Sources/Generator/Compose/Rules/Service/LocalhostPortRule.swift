@@ -22,7 +22,10 @@ struct LocalhostPortRule: Rule {
         .replacedSetting,
         "port \(port.published ?? port.target) of service `\(name)` is bound to localhost on the nodes",
         at: item.location,
-        help: "to reach the port from other hosts, move the service and its `ports` to `services` in the profile"
+        help: "to reach the port from other hosts, "
+          + (context.composeOnlyKey == nil
+            ? "move the service and its `ports` to `services` in the profile"
+            : "publish it on `0.0.0.0`, and allow it in a security group")
       )
     }
   }

@@ -10,18 +10,18 @@ extension Diagnostic.ID { static let memoryLimit: Self = .init("memory-limit") }
 /// Warns if the heap exceeds the container's memory limit, because the kernel would kill the process.
 struct MemoryLimitRule: Rule {
   func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
-    guard let placed = context.placed else { return }
-    let (service, node) = (context.result, context.node)
+    let (service, name) = (context.result, context.name)
     let limits = service["deploy"]?.mapping?["resources"]?.mapping?["limits"]?.mapping
     for limit in [service["mem_limit"], limits?["memory"]].compactMap(\.self) {
-      guard let heap = placed.heap(on: node), let bytes = limit.byteCount, bytes < Double(heap << 20) else { continue }
-      let name = placed.facts.service.name
+      let heap = context.placed == nil ? service.heapOption : context.placed?.heap(on: context.node)
+      guard let heap, let bytes = limit.byteCount, bytes < Double(heap << 20) else { continue }
       diagnostics.warning(
         .memoryLimit,
         "container `\(name)` has a memory limit of \(quoted(limit.scalar?.text ?? "")), "
           + "which is less than its \(heap) MiB heap",
         at: limit.location,
-        help: "raise or remove the limit, or lower `services.\(name).heap` in the profile"
+        help: "raise or remove the limit, or lower "
+          + (context.placed == nil ? "`-Xmx`" : "`services.\(name).heap` in the profile")
       )
     }
   }

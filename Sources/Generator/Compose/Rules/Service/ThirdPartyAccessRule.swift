@@ -20,22 +20,35 @@ struct ThirdPartyAccessRule: Rule {
     {
       diagnostics.warnAboutInstanceRole(in: service.key, at: network.location)
     }
-    if security.plaintext != nil { return }
     let client = cluster.listenerForCustomServices
-    // Also look for the default plaintext ports, because the compose file probably still uses them.
-    let ports = Set(cluster.listeners.map(\.port.value) + [9092, 29092]).subtracting([client.port.value])
+    let ports = Self.closedPorts(of: cluster)
     let brokers = Set([Service.broker.name] + cluster.nodes.map(\.host))
-    let asking = (context.userVariables + context.userArguments).first { value in
-      ComposeFile.addresses(in: value.text[...]).contains { brokers.contains($0.host) && ports.contains($0.port) }
+    let asking = context.userValues.first { value in
+      value.lines.flatMap { ComposeFile.addresses(in: $0) }.contains {
+        brokers.contains($0.host) && ports.contains($0.port)
+      }
     }
     guard let asking else { return }
-    diagnostics.warning(
-      .strangerAsks,
-      "service `\(service.key)` connects to the brokers without credentials, but they require authentication",
-      at: asking.location ?? service.keyLocation,
-      help:
-        "connect the service to `\(Service.broker.name):\(client.port.value)` as a user from `security.users`, and mount "
-        + "\(cluster.data.mount.value)/\(Certificate.directory)/ca.pem in its container"
+    diagnostics.append(
+      Diagnostic(
+        // A variable can override a file.
+        asking.isFile ? .note : .warning,
+        .strangerAsks,
+        "service `\(service.key)` connects to the brokers without credentials, but they require authentication"
+          + (asking.isFile ? "; the address is in \(quoted(asking.name))" : ""),
+        at: asking.location ?? service.keyLocation,
+        help:
+          "connect the service to `\(Service.broker.name):\(client.port.value)` as a user from `security.users`, and mount "
+          + "\(cluster.data.mount.value)/\(Certificate.directory)/ca.pem in its container"
+      )
     )
+  }
+
+  /// The ports that `security` closes to a custom service, including the default plaintext ports.
+  static func closedPorts(of cluster: Cluster) -> Set<Int> {
+    guard let security = cluster.security, security.plaintext == nil else { return [] }
+    return Set(cluster.listeners.map(\.port.value) + [9092, 29092]).subtracting([
+      cluster.listenerForCustomServices.port.value
+    ])
   }
 }

@@ -43,6 +43,7 @@ struct ThirdPartyPlacementRule: Rule {
       "a separate copy of service `\(entry.key)` will run on each of the \(cluster.nodes.count) nodes, and start at every boot",
       at: entry.keyLocation,
       help: "to run a single copy, move the service to `services` in the profile and choose its node with `on`"
+        + (context.composeOnlyKey.map { ". That works only if the service can do without `\($0)`" } ?? "")
     )
   }
 }
