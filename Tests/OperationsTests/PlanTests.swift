@@ -124,7 +124,8 @@ import Testing
       """
     )
     #expect(outcome.status == 0)
-    #expect(outcome.output == (progress == "prepared" ? "" : "1 join_quorum\n2 join_quorum\n"))
+    let steps = "1 check_caught_up\n2 check_caught_up\n1 join_quorum\n2 join_quorum\n"
+    #expect(outcome.output == (progress == "prepared" ? "" : steps))
   }
 
   @Test func `a failed quorum query does not count as a complete set of voters`() throws {
