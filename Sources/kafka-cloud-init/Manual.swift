@@ -6,7 +6,7 @@ enum Manual {
   /// In the order in which a user needs them.
   static let pages: [ManualPage] = [
     .tutorial, .concepts, .launch, .paste, .secure, .use, .monitor, .troubleshooting, .change, .services, .cloudConfig,
-    .upgrade, .recover, .limits, .clusterSh, .byHand, .profile, .findings, .iam, .node, .testing, .oldReleases,
+    .upgrade, .recover, .move, .limits, .clusterSh, .byHand, .profile, .findings, .iam, .node, .testing, .oldReleases,
   ]
 
   /// These pages repeat the tasks of others, or mention almost every word.
@@ -14,8 +14,15 @@ enum Manual {
     ManualPage.tutorial, .byHand, .profile, .findings, .iam, .node, .testing,
   ].map(\.name)
 
+  /// The titles that users look for by a word that is not in them.
+  private static let titles: [String: [String]] = [
+    "Take over a hand-made broker": ["adopt", "existing", "import"],
+    "Copy topics from another Kafka": ["mirrormaker", "mirror-maker", "mm2"],
+  ]
+
   /// The sections that have the words, with the best first.
   static func sections(matching words: String, in page: ManualPage?) -> [ManualSection] {
+    let words: String = titles.first { page == nil && $0.value.contains(words.lowercased()) }?.key ?? words
     let matches: [ManualQuery.Match] = ranked(pages.flatMap(\.sections).compactMap(ManualQuery(words).match))
     guard let page else { return matches.map(\.section) }
     let own: [ManualQuery.Match] = matches.filter { $0.section.page == page.name }

@@ -39,6 +39,7 @@ import Testing
   @Test(arguments: [
     (["restore"], "Restore", "recover"), (["recover", "restore"], "Restore", "recover"),
     (["backup"], "Back up", "recover"),
+    (["adopt"], "Take over a hand-made broker", "move"), (["mirrormaker"], "Copy topics from another Kafka", "move"),
     (["larger", "disks"], "Larger disks", "change"), (["by-hand", "larger-disks"], "Larger disks", "by-hand"),
     (["change", "Apply new user-data"], "Apply new user-data", "by-hand"),
     (["change", "Change a setting"], "Change a Kafka setting", "change"),

@@ -23,7 +23,7 @@ real() { PATH=$real_path command "$@"; }
 export PATH="$PWD/tools"
 command_not_found_handle() { problem "no stand-in for the command $1"; }
 
-for tool in apt cd cp curl docker getent git journalctl kcat nc sleep ssh systemctl tar terraform xfs_admin xfs_growfs; do
+for tool in apt cd cp curl docker getent git journalctl kcat nc rm sleep ssh systemctl tar terraform xfs_admin xfs_growfs; do
   eval "$tool() { :; }"
 done
 
@@ -74,12 +74,16 @@ require_options() {
   fi
   if [ "$1" != shell ]; then
     require_options "$help" "$@"
+  elif [[ $* = */instance-id ]]; then
+    echo i-0123456789abcdef0
   elif [ $# = 3 ]; then
     bash -n -c "$3" || problem "syntax error in: $3"
   else
     "${@:3}"
   fi
 }
+
+./output/rescue/cluster.sh() { ./output/orders/cluster.sh "$@"; }
 
 # help_of DIRECTORY COMMAND
 help_of() {
@@ -113,6 +117,8 @@ aws() {
     *attachment.device* | *'Volumes[?!('*) return ;;
     *list-attached-role-policies* | *list-policies*) output=arn:aws:iam::123456789012:policy/example ;;
     *list-resource-record-sets*) output='5 192.0.2.1' ;;
+    *'VpcId, SubnetId'*) output='us-east-1a vpc-0123456789abcdef0 subnet-0123456789abcdef0 10.0.0.5' ;;
+    *'[VolumeId, Size]'*) output='vol-0123456789abcdef0 100' ;;
     *'SubnetId, PrivateIpAddress'*) output=$(grep -oE 'Zone|SubnetId|Address' <<< "$*" | tr '\n' ' ') ;;
   esac
   echo "${output:-example}"

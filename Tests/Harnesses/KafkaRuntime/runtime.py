@@ -41,6 +41,7 @@ TOOL_CLASSES = {
     "kafka-reassign-partitions": "ReassignPartitionsCommand",
     "kafka-storage": "StorageTool",
     "kafka-topics": "TopicCommand",
+    "kafka-transactions": "TransactionsCommand",
     "kafka-verifiable-producer": "VerifiableProducer",
     "zookeeper-shell": "ZooKeeperMain",
 }

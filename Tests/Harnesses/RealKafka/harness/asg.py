@@ -104,7 +104,8 @@ class Account:
                 machine.attach(volume)
         if not self.zone:
             return
-        records = self.api.rows(f"route53 list-resource-record-sets --hosted-zone-id {self.zone}", "ResourceRecordSets[?Type=='A'].[Name, ResourceRecords[0].Value]")
+        records = [record for zone in self.zone.split() for record in
+                   self.api.rows(f"route53 list-resource-record-sets --hosted-zone-id {zone}", "ResourceRecordSets[?Type=='A'].[Name, ResourceRecords[0].Value]")]
         self.lab.network.resolve({name.rstrip("."): self.addresses.get(address, address) for name, address in records if name[0].isalpha()})
 
 

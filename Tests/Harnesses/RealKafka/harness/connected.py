@@ -46,9 +46,12 @@ class ConnectedWorkstation(Workstation):
     def create_files(self) -> None:
         """Follows the tutorial up to the launch."""
         self.shell(manual.block("docs/tutorial.md", "init") + manual.block("docs/tutorial.md", "render"))
+        self.read_files()
+
+    def read_files(self) -> None:
         self.lab.profile.nodes = self.lab.profile.read_nodes()
         if has_kafka_runtime:
-            self.lab.internet.images = container_images.images_for([node.compose for node in self.lab.profile.nodes], self.lab.is_emulated)
+            self.lab.internet.images |= container_images.images_for([node.compose for node in self.lab.profile.nodes], self.lab.is_emulated)
 
     def apply(self) -> None:
         self.zone = self.zone or self.api.aws("route53 list-hosted-zones", "HostedZones[].Id")

@@ -104,7 +104,7 @@ class Client:
         # A new consumer group needs the offsets topic, which an emulated broker takes a minute to create.
         consumer = subprocess.Popen(self.tool("kafka-console-consumer", "--bootstrap-server", self.bootstrap, "--topic", topic,
                                               "--from-beginning", "--timeout-ms", str(quiet * 1000)),
-                                    stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
+                                    stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, errors="replace")
         missing = set(values)
         for line in consumer.stdout:
             missing.discard(line.strip())

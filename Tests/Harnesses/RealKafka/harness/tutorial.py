@@ -28,9 +28,9 @@ def roll_with(user: ConnectedWorkstation, mistake: str) -> str:
 
 @scenario("tutorial", "the secured Auto Scaling group is launched, and accepts a record from `connect` and from the Python producer", profile="orders",
           options=settings("delivery=[launch-template]"), fast=True)
-def launch(lab: Lab) -> ConnectedWorkstation:
+def launch(lab: Lab, workstation: type[ConnectedWorkstation] = ConnectedWorkstation) -> ConnectedWorkstation:
     checks.need_client()
-    user = ConnectedWorkstation(lab)
+    user = workstation(lab)
     user.create_files()
     with user.followed():
         expect_match(user.run("tutorial", "launch"), "^All brokers are up", "the launch")

@@ -1,0 +1,247 @@
+"""The procedures of docs/move.md, and "Restore one topic" in docs/recover.md, from their own code blocks."""
+import contextlib
+import json
+import re
+import time
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+
+from . import checks, container_images, tutorial
+from .checks import expect, expect_match
+from .kafka import Client, longest_pause
+from .lab import Lab
+from .machine import Machine
+from .moving_workstation import MovingWorkstation
+from .network import REGION, SLOTS
+from .places import has_kafka_runtime
+from .profile import settings
+from .runner import scenario
+
+
+def hand_made_broker(lab: Lab, user: MovingWorkstation) -> tuple[Machine, Client]:
+    if has_kafka_runtime:
+        lab.internet.images |= container_images.saved_images("5.3.1", lab.is_emulated)
+    machine = lab.machine(slot=SLOTS - 1, user_data=b"#cloud-config\n{}\n", has_record=False)
+    machine.attach(lab.volume())
+    machine.power_on()
+    user.on_node(machine, f"cloud-init status --wait; /run/lab/guest/hand-made.sh {machine.address}")
+    client = Client("5.3.1", f"{machine.address}:9092")
+    client.create_topic("invoices", 3, 1)
+    for topic in ("customers", "_schemas"):
+        client.run("kafka-topics", "--bootstrap-server", client.bootstrap, "--create", "--topic", topic, "--partitions", "1", "--replication-factor", "1",
+                   "--config", "cleanup.policy=compact", "--config", "min.insync.replicas=1", "--config", "message.format.version=2.3")
+        user.kafka(client.bootstrap, "write", topic, 0, "plain")
+    return machine, client
+
+
+def expect_same(actual: list[str], expected: list[str], what: str) -> None:
+    expect((len(actual), actual == expected, bool(expected)), (len(expected), True, True), f"{what} (count, equal, any)")
+
+
+def tool(user: MovingWorkstation, command: str) -> str:
+    return user.on_node(first_node(user), f"kafka-node tool {command}")
+
+
+def first_node(user: MovingWorkstation) -> Machine:
+    return next(machine for machine in user.lab.machines if machine.node.id == 1)
+
+
+@contextlib.contextmanager
+def writing_without_error(lab: Lab, client: Client, topic: str) -> Iterator[None]:
+    with ThreadPoolExecutor() as pool:
+        producer = client.produce(topic, -1, rate=5, prefix=int(time.time()), keys=30)
+        answered = pool.submit(client.acknowledged, producer, 7200)
+        try:
+            yield
+        finally:
+            producer.terminate()
+        values, said = answered.result()
+    expect((said.count("producer_send_error"), client.missing(topic, values)), (0, set()), f"failed writes and lost records of {topic}")
+    lab.note(f"{topic} accepted {len(values)} records without an error; the longest pause was {longest_pause(said):.0f} s")
+
+
+def measure(user: MovingWorkstation, machine: Machine) -> list[str]:
+    return sorted(re.findall("invoices .*", user.paste("move", "measure", on=machine)))
+
+
+def import_snapshot(user: MovingWorkstation, old: Machine, volume: str) -> Machine:
+    """Steps 5 to 8; returns the new node."""
+    user.paste("move", "snapshot", "attach")
+    snapshots = user.api.aws(f"ec2 describe-snapshots --filters Name=volume-id,Values={volume}", "Snapshots[].SnapshotId").split()
+    user.fill_snapshot(next(one for one in snapshots if one not in user.snapshots), old)
+    new = user.plug_copy()
+    user.paste("move", "import", "import", "switch", on=new)
+    checks.wait_for_status(new, "^healthy$")
+    user.paste("move", "check", on=new)
+    user.paste("move", "delete-copy")
+    new.detach("copy")
+    return new
+
+
+@scenario("take-over", "a hand-made broker's records and offsets survive the takeover, a replacement and an upgrade", profile="orders",
+          options=settings("release=5.3.1", "broker={}", "user_data_form=gzip"))
+def take_over(lab: Lab) -> None:
+    checks.need_client()
+    user, server = MovingWorkstation(lab), "kafka.orders.internal:9092"
+    old, client = hand_made_broker(lab, user)
+    user.kafka(client.bootstrap, "write", "invoices", 20, "plain")
+    topics = {topic: user.kafka(client.bootstrap, "read", topic) for topic in ("invoices", "customers", "_schemas")}
+    consumed = user.kafka(client.bootstrap, "read", "invoices", "billing", 50)
+    volume = user.api.aws(f"ec2 create-volume --size 100 --availability-zone {REGION}b", "VolumeId")
+    user.values = {"vol-0123456789abcdef0": volume, "shell 1": "shell 0", "select_broker 1": "select_broker 0"}
+
+    expect_match(user.paste("move", "inspect-old", on=old), r"^broker.id=0\n.*:5.3.1\n[\s\S]*^KAFKA_LOG_RETENTION_HOURS=720", "the old broker")
+    user.paste("move", "init")
+    user.edit("^nodes:\n", "nodes:\n  first_id: 0\n")
+    user.edit("^broker:\n", "broker:\n  log.retention.hours: 720\n  auto.create.topics.enable: true\n")
+    # With the owner of the old top directories, the node itself would leave root's files as they are.
+    user.edit("^data:\n", "data:\n  owner: 12345\n")
+    user.render()
+    user.read_files()
+    with user.followed():
+        expect_match(user.paste("move", "launch"), "^All brokers are up", "the launch")
+        # The rehearsal.
+        import_snapshot(user, old, volume)
+        consumed += user.kafka(client.bootstrap, "read", "invoices", "billing", 50)
+        before = measure(user, old)
+        user.paste("move", "stop-old", on=old)
+        new = import_snapshot(user, old, volume)
+        expect((len(before), measure(user, new)), (4, before), "three offsets and a size")
+        consumed += user.kafka(server, "read", "invoices", "billing", 50)
+
+        user.shell("./output/orders/cluster.sh replace 0")
+        expect(new in lab.machines, False, "the first instance still runs")
+        consumed += user.kafka(server, "read", "invoices", "billing", 50)
+
+        user.edit("^release: .*", "release: 5.4.3\nservices: {zookeeper: {environment: {KAFKA_OPTS: -Dzookeeper.snapshot.trust.empty=true}}, broker: {}}")
+        user.render()
+        user.read_files()
+        user.shell("./output/orders/cluster.sh --yes roll")
+        expect_match(lab.machines[-1].out("docker inspect -f '{{.Config.Image}}' broker"), ":5.4.3$", "the upgraded broker")
+    expect_same(sorted(consumed + user.kafka(server, "read", "invoices", "billing")), sorted(topics["invoices"]), "what the consumer group has read")
+    for topic, records in topics.items():
+        expect_same(user.kafka(server, "read", topic), records, topic)
+    user.on_node(old, "sudo docker start zookeeper broker")
+    checks.wait_until(lambda: user.kafka(client.bootstrap, "read", "invoices") == topics["invoices"], 300, "the old broker's records")
+    lab.note(f"all {sum(map(len, topics.values()))} records are equal, and the group has read each of its {len(topics['invoices'])} once")
+
+
+@scenario("mirror-target", "the tutorial's cluster is launched, from an image with MirrorMaker", profile="orders", options=settings("delivery=[launch-template]"))
+def launch_target(lab: Lab) -> MovingWorkstation:
+    return tutorial.launch(lab, MovingWorkstation)
+
+
+def remove_mirror_maker(user: MovingWorkstation) -> None:
+    user.paste("move", "remove", "remove-user", on=first_node(user))
+    left = tool(user, "kafka-topics --list") + tool(user, "kafka-acls --list") + tool(user, "kafka-configs --describe --entity-type users")
+    expect(re.findall(r".*(?:\.internal|mirror-maker).*", left), [], "what MirrorMaker has left")
+
+
+@scenario("copy-topics", "topics are copied from Kafka 2.3 during writes, and their consumers skip nothing", after="mirror-target")
+def copy_topics(lab: Lab, user: MovingWorkstation) -> None:
+    node = first_node(user)
+    old, client = hand_made_broker(lab, user)
+    user.values = {"old-kafka.example.internal": old.address}
+    user.kafka(client.bootstrap, "write", "invoices", 1, "plain")
+    # The offsets of the two clusters then differ.
+    user.kafka(client.bootstrap, "delete_before", "invoices", 0, 40)
+    consumed = {group: user.kafka(client.bootstrap, "read", "invoices", group, 150) for group in ("billing", "lagging")}
+    with writing_without_error(lab, client, "invoices"):
+        user.paste("move", "variables", "settings", "user", "start", on=node)
+        checks.wait_until(lambda: "copied" in user.paste("move", "progress", on=node), 600, lambda: node.out("docker logs mirror")[-3000:])
+    consumed["billing"] += user.kafka(client.bootstrap, "read", "invoices", "billing")
+    stopped = time.monotonic()
+    stored = "".join(user.kafka(None, "read", "mm2-configs.move1.internal"))
+    password = node.out("cut -d = -f 2 /root/mirror/login")
+    expect(("ScramLoginModule" in stored, password in stored + node.out("docker logs mirror; docker inspect mirror")), (True, False), "the login, and its password")
+    time.sleep(max(0, stopped + 120 - time.monotonic()))
+    progress = user.paste("move", "progress", on=node)
+    expect_same(re.findall(r"(\S+) copied", progress), re.findall(r"(\S+) end", progress), "the progress")
+    expect_match(user.paste("move", "offsets", on=node), r"^billing +invoices +0 +\d+", "the offsets")
+    remove_mirror_maker(user)
+
+    for topic in ("customers", "invoices"):
+        records = user.kafka(client.bootstrap, "read", topic)
+        expect_same(user.kafka(None, "read", topic), records, topic)
+        expect({len(in_sync) for _, in_sync in user.client.replicas(topic)}, {len(lab.profile.nodes)}, f"the replicas of {topic}")
+    expect(re.findall(r"^  (\S+) ", tool(user, "kafka-configs --describe --topic customers"), re.M), ["cleanup.policy=compact"], "the topic's own settings")
+    for group, before in consumed.items():
+        consumed[group] = before + user.kafka(None, "read", "invoices", group)
+        expect(len(set(records) - set(consumed[group])), 0, f"the records that {group} has skipped")
+        lab.note(f"{group} has skipped none of {len(records)} records, and read {len(consumed[group]) - len(records)} twice")
+    expect(len(consumed["billing"]), len(records), "the records of the group that had caught up")
+    expect(re.findall("mm2.*|heartbeats", client.run("kafka-topics", "--bootstrap-server", client.bootstrap, "--list")), [], "new topics in the source")
+    old.kill()
+    lab.machines.remove(old)
+
+
+def fill_and_back_up(lab: Lab, user: MovingWorkstation) -> list[str]:
+    """Returns the records of `refunds` that the backup must bring back."""
+    tool(user, "kafka-acls --add --allow-principal User:client --operation Delete --topic refunds")
+    tool(user, "kafka-topics --create --topic refunds --partitions 3 --config segment.bytes=1048576 --config retention.ms=864000000")
+    # Not to be taken for a partition of the topic.
+    tool(user, "kafka-topics --create --topic refunds-1 --partitions 1")
+    user.kafka(None, "write", "refunds", 20, "plain", "committed")
+    # The log must have higher leader epochs than the temporary broker reaches.
+    brokers = [node.id for node in lab.profile.nodes]
+    for replicas in [*([broker] for broker in brokers), brokers[:1], brokers]:
+        plan = json.dumps({"partitions": [{"topic": "refunds", "partition": 0, "replicas": replicas}]})
+        tool(user, f"sh -c 'cat > /tmp/plan' <<< '{plan}'; kafka-node tool kafka-reassign-partitions --execute --additional --reassignment-json-file /tmp/plan")
+    # Older than the default retention, but not than the topic's.
+    user.kafka(None, "write", "refunds", 8, "plain", "committed", "aborted", "committed")
+    user.kafka(None, "delete_before", "refunds", 1, 700)
+    machine = first_node(user)
+    is_cut = "cd /data/kafka-data; ! ls refunds-0/00000000000000000000.log && grep -x 'refunds 1 700' log-start-offset-checkpoint"
+    checks.wait_until(lambda: not machine.run(is_cut)[0], 600, "the retention to delete a segment")
+    user.kafka(None, "write", "refunds", 0, "open", "plain")
+    lab.note(f"leader epochs and their first offsets: {machine.out('tail -n +3 /data/kafka-data/refunds-0/leader-epoch-checkpoint').splitlines()}")
+    user.values = {"snap-0123456789abcdef0": user.back_up(machine), "--dry-run": "--execute", "POLICY": "delete", "MILLISECONDS": "864000000",
+                   "--to-latest": time.strftime("--to-datetime %Y-%m-%dT%H:%M:00.000", time.gmtime(time.time() - 86400))}
+    user.kafka(None, "abort_open", "refunds")
+    return user.kafka(None, "read", "refunds")
+
+
+def open_backup(user: MovingWorkstation, count: int) -> None:
+    """The steps up to MirrorMaker's variables."""
+    expect_match(user.paste("recover", "list-snapshots"), rf"{user.values['snap-0123456789abcdef0']}\t1\t", "the snapshots")
+    with user.followed():
+        user.paste("recover", "choose-snapshot", "launch-rescue", "attach-backup")
+    rescue = user.plug_copy()
+    # The local API terminates an instance at once, so its role is gone before the machine could shut down.
+    rescue.shut_down = rescue.kill
+    sources = user.api.aws("ec2 describe-security-groups --filters Name=tag:kafka-cluster,Values=rescue", "SecurityGroups[].IpPermissions[].IpRanges[].CidrIp")
+    expect(sources, f"{user.lab.internet.instance_addresses[first_node(user).address]}/32", "who may reach the temporary broker")
+    expect_match(user.paste("recover", "create-rescued", "copy-segments", on=rescue), "^3 partitions", "the topic")
+    expect_match(user.paste("recover", "count-rescued", on=rescue), f"^Processed a total of {count} messages", "the rescued records")
+    expect_match(user.paste("recover", "find-settings", on=rescue), r"^Found refunds\n(.*\n)?retention.ms=864000000$", "the old settings")
+    user.on_node(first_node(user), f"echo {user.paste('recover', 'mirror-variables', on=rescue).strip()} >> variables")
+
+
+def copy_back(user: MovingWorkstation, records: list[str]) -> None:
+    node = first_node(user)
+    user.paste("recover", "create-restored", on=node)
+    user.paste("move", "settings", "user", "start", on=node)
+    checks.wait_until(lambda: user.paste("recover", "count-restored", on=node).strip() == str(len(records)), 600,
+                      lambda: node.out("docker logs mirror")[-3000:], pause=20)
+    expect_same(user.kafka(None, "read", "refunds"), records, "the restored records")
+    expect({len(in_sync) for _, in_sync in user.client.replicas("refunds")}, {len(user.lab.profile.nodes)}, "the replicas")
+    # MirrorMaker's topics stay, as in a cluster that forbids deleting them. Their progress must not affect the next restore.
+    user.on_node(node, "docker rm -fv mirror")
+    user.paste("recover", "reset-group", "old-settings", on=node)
+    expect(len(user.kafka(None, "read", "refunds", "billing")), 900, "the records since the consumer group's time")
+    with user.followed():
+        user.paste("recover", "delete-rescue", typed="rescue\n")
+    user.apply()
+    expect(user.api.aws("ec2 describe-volumes --filters Name=status,Values=available", "Volumes[].VolumeId"), "", "the detached volumes")
+
+
+@scenario("restore-topic", "a deleted topic is restored twice, record for record, while another accepts writes", after="mirror-target")
+def restore_topic(lab: Lab, user: MovingWorkstation) -> None:
+    records, started = fill_and_back_up(lab, user), tutorial.start_times(lab)
+    with writing_without_error(lab, user.client, "payments"):
+        for _ in range(2):
+            tool(user, "kafka-topics --delete --topic refunds")
+            open_backup(user, len(records))
+            copy_back(user, records)
+            lab.note(f"all {len(records)} restored records are equal")
+    expect(tutorial.start_times(lab), started, "the start times")

@@ -1,0 +1,72 @@
+"""A workstation for the procedures that move records: its shells keep their variables, and its snapshots have data."""
+import json
+import shlex
+import shutil
+
+from . import checks, manual, mirror_maker
+from .connected import ConnectedWorkstation
+from .machine import Machine
+from .places import checkout, sh
+
+
+class MovingWorkstation(ConnectedWorkstation):
+    def launch(self) -> None:
+        super().launch()
+        # The user's own values for the manual's examples; the contents of each snapshot.
+        self.values, self.snapshots = {}, {}
+
+    def create_files(self) -> None:
+        super().create_files()
+        mirror_maker.publish(self.lab)
+
+    def apply(self) -> None:
+        """A second cluster's hosted zone comes and goes."""
+        self.zone = ""
+        try:
+            super().apply()
+        except RuntimeError as error:
+            if "NoSuchHostedZone" not in str(error):
+                raise
+
+    def paste(self, page: str, *names: str, on: Machine | None = None, typed: str = "") -> str:
+        """Runs the page's blocks in the open shell of the workstation, or of a machine."""
+        printed = ""
+        for name in names:
+            commands = manual.block(f"docs/{page}.md", name)
+            for example, value in self.values.items():
+                commands = commands.replace(example, value)
+            commands = f"touch variables; . ./variables; set -a; trap 'export -p | sed s/-x// >> variables' EXIT\n{commands}"
+            printed += self.on_node(on, commands) if on else self.shell(commands, typed=typed)
+        return printed
+
+    def back_up(self, machine: Machine) -> str:
+        """Takes a snapshot of a running broker, with the volume's tags, as a backup policy with CopyTags does."""
+        volume = machine.volumes["data"]
+        tags = [{"Key": key, "Value": value} for key, value in self.api.rows(f"ec2 describe-volumes --volume-ids {volume.id}", "Volumes[].Tags[].[Key, Value]")]
+        specification = shlex.quote(json.dumps([{"ResourceType": "snapshot", "Tags": tags}]))
+        snapshot = self.api.aws(f"ec2 create-snapshot --volume-id {volume.id} --tag-specifications {specification}", "SnapshotId")
+        self.fill_snapshot(snapshot, machine)
+        return snapshot
+
+    def fill_snapshot(self, snapshot: str, machine: Machine) -> None:
+        self.snapshots[snapshot] = self.lab.volume()
+        self.on_node(machine, "fsfreeze --freeze /data")
+        shutil.copyfile(machine.volumes["data"].path, self.snapshots[snapshot].path)
+        self.on_node(machine, "fsfreeze --unfreeze /data")
+
+    def plug_copy(self) -> Machine:
+        """Gives the volume that is attached as /dev/sdg to its machine. Amazon Linux links that name (EC2 user guide, "Amazon EBS and NVMe")."""
+        (instance, snapshot, tags), = self.api.rows("ec2 describe-volumes --filters Name=attachment.device,Values=/dev/sdg",
+                                                    "Volumes[].[Attachments[0].InstanceId, SnapshotId, Tags[0].Key]")
+        checks.expect(tags, "None", "the copy's tags")
+        machine = self.machine(instance)
+        machine.attach(self.lab.volume(lambda copy: shutil.copyfile(self.snapshots[snapshot].path, copy.path), name="/dev/sdg"), "copy")
+        self.on_node(machine, "ln -sf xvdg /dev/sdg")
+        return machine
+
+    def kafka(self, server: str | None, *words: object) -> list[str]:
+        """Runs ../records against a plaintext server, or else as the cluster's user `client`."""
+        secrets = self.directory / "output/orders/secrets/client"
+        settings = {"bootstrap.servers": server} if server else dict(line.split("=", 1) for line in (secrets / "kcat.conf").read_text().splitlines())
+        return json.loads(sh(checkout / ".build/python/bin/python", checkout / "Tests/Harnesses/RealKafka/records", json.dumps(settings), *words,
+                             cwd=None if server else secrets))
