@@ -71,8 +71,7 @@ def import_snapshot(user: MovingWorkstation, old: Machine, volume: str) -> Machi
     user.fill_snapshot(next(one for one in snapshots if one not in user.snapshots), old)
     new = user.plug_copy()
     user.paste("move", "import", "import", "switch", on=new)
-    checks.wait_for_status(new, "^healthy$")
-    user.paste("move", "check", on=new)
+    checks.wait_until(lambda: "\nhealthy\n" in user.paste("move", "check", on=new), 600, "a healthy status")
     user.paste("move", "delete-copy")
     new.detach("copy")
     return new
@@ -211,8 +210,8 @@ def open_backup(user: MovingWorkstation, count: int) -> None:
     rescue.shut_down = rescue.kill
     sources = user.api.aws("ec2 describe-security-groups --filters Name=tag:kafka-cluster,Values=rescue", "SecurityGroups[].IpPermissions[].IpRanges[].CidrIp")
     expect(sources, f"{user.lab.internet.instance_addresses[first_node(user).address]}/32", "who may reach the temporary broker")
-    expect_match(user.paste("recover", "create-rescued", "copy-segments", on=rescue), "^3 partitions", "the topic")
-    expect_match(user.paste("recover", "count-rescued", on=rescue), f"^Processed a total of {count} messages", "the rescued records")
+    expect_match(user.paste("recover", "count-partitions", "copy-segments", on=rescue), "^3 partitions", "the topic")
+    expect_match(user.paste("recover", "count-rescued", on=rescue), rf"^Processed a total of {count} messages\n\d{{4}}-", "the rescued records")
     expect_match(user.paste("recover", "find-settings", on=rescue), r"^Found refunds\n(.*\n)?retention.ms=864000000$", "the old settings")
     user.on_node(first_node(user), f"echo {user.paste('recover', 'mirror-variables', on=rescue).strip()} >> variables")
 
