@@ -72,6 +72,7 @@ def import_snapshot(user: MovingWorkstation, old: Machine, volume: str) -> Machi
     new = user.plug_copy()
     user.paste("move", "import", "import", "switch", on=new)
     checks.wait_until(lambda: "\nhealthy\n" in user.paste("move", "check", on=new), 600, "a healthy status")
+    expect(new.out("find /data/{kafka-data,zk-data,zk-txn-logs} ! -uid 12345 | wc -l"), "0", "the files of another owner")
     user.paste("move", "delete-copy")
     new.detach("copy")
     return new
