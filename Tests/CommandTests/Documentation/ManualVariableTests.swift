@@ -11,7 +11,7 @@ struct ManualVariableTests {
     "GROUP": ["--group-id", "--source-group"], "HOSTS": [],
     "INSTANCE": ["--instance-id", "--instance-ids", "--target"],
     "OUTPUT": [], "OWNED": [], "POLICY": [], "ROLE": ["--role-name"], "TEMPLATE": ["--launch-template-name"],
-    "VOLUME": ["--volume-id", "--volume-ids", "--resources"], "VPC": ["--vpc-id"],
+    "VOLUME": ["--volume-id", "--volume-ids", "--resources"], "VPC": ["--vpc", "--vpc-id"],
     "ZONE": ["--hosted-zone-id", "--id"],
   ]
 
@@ -28,7 +28,9 @@ struct ManualVariableTests {
     ])
     if page.text.contains("select_broker") { known.formUnion(Self.shared.keys) }
     for block in page.blocks where block.language == "sh" {
-      for pattern in [/(\w+)=/, /for (\w+) in/, /--slurpfile (\w+)/, /read -r ([\w ]+)/] {
+      if block.text.contains(". /etc/kafka-node/node.env") { known.insert("OWNER") }
+      // Kafka's config providers expand `${file:/…}`.
+      for pattern in [/(\w+)=/, /for (\w+) in/, /--slurpfile (\w+)/, /read -r ([\w ]+)/, /\$\{(file):/] {
         known.formUnion(names(pattern, in: block.text))
       }
       #expect(names(/\$\{?([A-Za-z_]\w*)/, in: block.text).subtracting(known) == [], "\(block.text)")
