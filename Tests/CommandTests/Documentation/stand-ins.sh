@@ -16,7 +16,7 @@ problem() {
 # Only harmless tools are in PATH, so that a new command in a page fails instead of running as root.
 real_path=$PATH
 mkdir tools
-for tool in awk base64 bash cat cmp cut date diff dirname grep gunzip gzip head id jq mkdir mv openssl sed seq sort tail tee tr wc zcat; do
+for tool in awk base64 bash cat cmp cut date diff dirname grep gunzip gzip head id jq mkdir mv openssl sed seq sort tail tee tr uniq wc zcat; do
   if file=$(type -P $tool); then ln -s "$file" tools; fi
 done
 real() { PATH=$real_path command "$@"; }
