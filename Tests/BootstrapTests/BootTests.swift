@@ -192,4 +192,38 @@ struct BootTests {
     let run = try machine.run("kafka-node service &> /dev/null; ls /data && cat /pauses")
     #expect(run.output == "30\n60\n120\n240\n")
   }
+
+  @Test func `a boot completes after Kafka Manager has left the compose file`() throws {
+    let machine = try machine(profile: Machine.plain.replacing("broker]", with: "broker, kafka-manager]"))
+    let run = try machine.run("sed -i '/^  kafka-manager:/,$d' /etc/kafka-node/docker-compose.yml; kafka-node boot")
+    #expect(run.status == 0, "\(run.output)")
+  }
+
+  @Test func `a companion's missing image delays the lifecycle hook, but not the topics`() throws {
+    let profile = Machine.delivered.replacing("broker]", with: "broker, rest-proxy]") + "\ntopics: {payments: {}}"
+    let machine = try machine(profile: profile)
+    try machine.connectToEC2(volumes: [])
+    let run = try machine.run(
+      """
+      printf 'kafka:9092 (id: %s rack: null) -> (\\n' 1 2 3 > /brokers; echo rest-proxy > /no-image; echo waits > /ec2/hook
+      kafka-node boot &> /dev/null; cat /topics; kafka-node status | grep -o '^step .* failed'; grep complete /ec2/calls
+      """
+    )
+    #expect(run.output == "payments\nstep services failed\n")
+  }
+
+  @Test(arguments: ["700", "755"])
+  func `a secured node keeps a volume of version 0.11 locked while it waits, and then starts`(mode: String) throws {
+    let machine = try machine(profile: Machine.plain + "\nsecurity: {authority_file: /ca}\nuser_data_form: gzip")
+    try machine.write(SecuredNode.ca, to: "/ca")
+    let run = try machine.run(
+      """
+      if [ -e /bundle.sh ]; then (. /bundle.sh; install_bundle); cp /bundle.sh /etc/kafka-node; fi
+      boot() { kafka-node boot &> /log; cut -d ' ' -f 1,2 /run/kafka-node/steps/start; lsattr -ld /data/kafka-data | grep -o Immutable; }
+      kafka-node mount; kafka-node directories; chmod \(mode) /data/kafka-data; chattr +i /data/kafka-data
+      : > /zookeeper; : > /brokers; boot; rm /zookeeper; boot; stat -c %a /data/kafka-data
+      """
+    )
+    #expect(run.output == "failed: waiting\nImmutable\ndone\n700\n")
+  }
 }

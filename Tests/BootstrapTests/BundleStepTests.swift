@@ -105,7 +105,7 @@ struct BundleStepTests {
     let names = try #require(files["/bundle.sh"]).matches(of: #/\n([a-z_]+)\(\) /#).map(\.output.1)
     let words = Set(loader.matches(of: #/[a-z_]+/#).map(\.output))
     let missing = names.filter {
-      words.contains($0) && !loader.contains("\($0)() {") && !loader.contains("is_defined \($0)")
+      words.contains($0) && !loader.contains("\($0)() {") && !loader.contains("has_command \($0)")
     }
     // `status` calls these only once the volume is mounted.
     let later: Set<Substring> = [

@@ -217,4 +217,12 @@ struct CATests {
     )
     #expect(outcome?.output == "same\n")
   }
+
+  @Test(arguments: [
+    ": > ca.pem; rm made-for", "touch /no-kafka; kafka-node renew &> /dev/null; echo AccessDenied > /ec2/refusal",
+  ])
+  func `a node boots after an interrupted or rejected renewal`(renewal: String) throws {
+    let run = try node().run("kafka-node keys &> /dev/null; cd /etc/kafka-node/keys; \(renewal); kafka-node keys")
+    #expect(run.status == 0, "\(run.output)")
+  }
 }

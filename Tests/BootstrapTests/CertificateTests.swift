@@ -249,18 +249,21 @@ struct CertificateTests {
     )
   }
 
-  @Test func `a new volume on the same instance gets key stores with its own password`() throws {
+  @Test func `a new or returned volume on the same instance gets key stores with its own password`() throws {
     // A CA on the volume would be new too, and that alone would renew the certificates.
     let node = try SecuredNode("{authority_file: /authority.pem}")
     try node.machine.write(SecuredNode.ca, to: "/authority.pem")
     let run = try node.run(
       """
-      kafka-node keys 2> /dev/null; find /data -mindepth 1 -delete; kafka-node directories; kafka-node secrets; kafka-node keys 2> /dev/null
-      export password=$(sed -n 's/^KEY_STORE_PASSWORD=//p' /data/.kafka-node)
-      openssl pkcs12 -in /data/.certificates/broker/node.p12 -noout -passin env:password && echo opened
+      open() {
+        kafka-node keys 2> /dev/null; export password=$(sed -n 's/^KEY_STORE_PASSWORD=//p' /data/.kafka-node)
+        openssl pkcs12 -in /data/.certificates/broker/node.p12 -noout -passin env:password && echo opened $1
+      }
+      open first; cp -a /data /first; find /data -mindepth 1 -delete; kafka-node directories; kafka-node secrets; open new
+      mount --bind /first /data; open returned
       """
     )
-    #expect(run.output == "opened\n")
+    #expect(run.output == "opened first\nopened new\nopened returned\n")
   }
 
   @Test func `a node that was off for a year renews its certificates before it waits for the cluster`() throws {

@@ -284,16 +284,17 @@ struct ClaimTests {
     #expect(run.output == "stays\nstays\n1\ngone\n", "\(run.output)")
   }
 
-  @Test func `the lifecycle hook completes only when all replicas are in sync`() throws {
+  @Test func `the lifecycle hook completes only when all replicas are in sync, and is not called again`() throws {
     let machine = try machine()
     try machine.replace("kafka-topics", by: "cat /lagging")
     let run = try machine.run(
       """
       echo waits > /ec2/hook; printf '\\tTopic: a\\tPartition: 0\\tLeader: 1\\tReplicas: 1,2\\tIsr: 1\\n' > /lagging; kafka-node lifecycle-hook; echo status $?
-      > /lagging; kafka-node in-service; echo status $?; grep -c complete /ec2/calls; rm /ec2/hook; kafka-node in-service
+      > /lagging; kafka-node in-service; echo status $?; grep -c complete /ec2/calls; rm /ec2/hook
+      echo throttle > /ec2/faults; kafka-node in-service; rm -f /ec2/faults /etc/kafka-node/lifecycle-hook; kafka-node in-service
       """
     )
-    #expect(run.status == 0, "after the first boot nobody waits")
+    #expect(run.status == 0, "the hook may have timed out")
     #expect(
       run.output == """
         kafka-node: the Auto Scaling group is waiting because 1 of 1 partitions are under-replicated.

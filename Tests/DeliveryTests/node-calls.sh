@@ -43,7 +43,6 @@ foreign=$(aws ec2 create-volume --availability-zone ap-northeast-2a --size 1 --q
   systemctl() { echo poweroff.target; }
   # No disk appears, so `claim` detaches its volume again.
   for name in find_by_uuid find_by_name lsblk tee sleep topics count_under_replicated is_signed docker; do eval "$name() { :; }"; done
-  is_defined() { false; }
   for step in step_{claim,route53,leave,signal,report,lifecycle-hook,bundle} print_ca; do (as_node "$node" "$step") > /dev/null; done
 )
 echo "not called:$(grep -ohE '^[^#]*\baws [a-z][a-z0-9]+ [a-z]+-[a-z-]+' "$steps"/*/*.sh | sed 's/.*aws //' | grep -vxFf called | sed 's/^/ /')"

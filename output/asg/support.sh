@@ -245,13 +245,9 @@ connect() {
   "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
 }
 
-is_installed() {
+# A command is a program or a function. A node has only the functions that its cluster needs.
+has_command() {
   type "$@" &> /dev/null
-}
-
-# A node has only the functions that its cluster needs.
-is_defined() {
-  declare -F "$1" > /dev/null
 }
 
 main() {
@@ -269,7 +265,7 @@ main() {
 }
 
 call_step() {
-  if ! is_defined "step_${1-}"; then
+  if ! has_command "step_${1-}"; then
     echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
     exit 64
   fi
@@ -479,10 +475,10 @@ use_aws() {
   # Ubuntu 24.04 provides the AWS CLI only as a snap. Call the program inside the snap directly: `snap run` fails during a shutdown
   # (canonical/eks-snap#47), and can't write to a file that another snap, such as the SSM Agent, has opened (LP: #1849753).
   PATH=/snap/aws-cli/current/bin:$PATH:/snap/bin
-  if is_installed apt-get; then
-    is_installed aws || apt-get -qy install awscli || snap install aws-cli --classic
+  if has_command apt-get; then
+    has_command aws || apt-get -qy install awscli || snap install aws-cli --classic
   else
-    is_installed aws || yum_install /usr/bin/aws
+    has_command aws || yum_install /usr/bin/aws
   fi
   # The CLI gets the role's credentials from the instance metadata service, which a proxy can't reach.
   export no_proxy=169.254.169.254,${no_proxy-${NO_PROXY-}}
@@ -498,19 +494,19 @@ instance_tag() {
 
 # Installs Docker and the tools that the steps need, unless the machine image has them.
 step_packages() {
-  if is_installed apt-get; then
+  if has_command apt-get; then
     # Completes an installation that a power loss interrupted.
     dpkg --configure -a || true
-    if is_installed chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+    if has_command chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
       return
     fi
     timeout 5m apt-get -qq update
     # apt also fails if it can't configure one of the profile's packages.
-    apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || is_installed chattr git mkfs.xfs nvme
-    is_installed dockerd || apt-get -qy install docker.io
+    apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || has_command chattr git mkfs.xfs nvme
+    has_command dockerd || apt-get -qy install docker.io
     # Since Debian 13 the client is a separate package, which docker.io only recommends.
-    is_installed docker || apt-get -qy install docker-cli
-  elif ! is_installed chattr cmp dockerd git mkfs.xfs nvme; then
+    has_command docker || apt-get -qy install docker-cli
+  elif ! has_command chattr cmp dockerd git mkfs.xfs nvme; then
     yum_install diffutils docker e2fsprogs git nvme-cli xfsprogs
   fi
 }

@@ -245,13 +245,9 @@ connect() {
   "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
 }
 
-is_installed() {
+# A command is a program or a function. A node has only the functions that its cluster needs.
+has_command() {
   type "$@" &> /dev/null
-}
-
-# A node has only the functions that its cluster needs.
-is_defined() {
-  declare -F "$1" > /dev/null
 }
 
 main() {
@@ -269,7 +265,7 @@ main() {
 }
 
 call_step() {
-  if ! is_defined "step_${1-}"; then
+  if ! has_command "step_${1-}"; then
     echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
     exit 64
   fi
@@ -479,19 +475,19 @@ check_volume() {
 
 # Installs Docker and the tools that the steps need, unless the machine image has them.
 step_packages() {
-  if is_installed apt-get; then
+  if has_command apt-get; then
     # Completes an installation that a power loss interrupted.
     dpkg --configure -a || true
-    if is_installed chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+    if has_command chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
       return
     fi
     timeout 5m apt-get -qq update
     # apt also fails if it can't configure one of the profile's packages.
-    apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || is_installed chattr git mkfs.xfs nvme
-    is_installed dockerd || apt-get -qy install docker.io
+    apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || has_command chattr git mkfs.xfs nvme
+    has_command dockerd || apt-get -qy install docker.io
     # Since Debian 13 the client is a separate package, which docker.io only recommends.
-    is_installed docker || apt-get -qy install docker-cli
-  elif ! is_installed chattr cmp dockerd git mkfs.xfs nvme; then
+    has_command docker || apt-get -qy install docker-cli
+  elif ! has_command chattr cmp dockerd git mkfs.xfs nvme; then
     yum_install diffutils docker e2fsprogs git nvme-cli xfsprogs
   fi
 }
@@ -820,6 +816,8 @@ require_kafka() {
 
 # Registers the cluster with Kafka Manager.
 step_kafka-manager() {
+  # A restart can remove the service, but not this step.
+  grep -q kafka-manager: "$COMPOSE_FILE" || return 0
   # Check the text of the response, because Kafka Manager returns HTTP status 200 even for errors.
   # -x '' turns off any proxy.
   sed -n 's/^KAFKA_MANAGER_PASSWORD=/user=admin:/p' "$MOUNT/.kafka-node" |

@@ -658,11 +658,8 @@ write_files:
     connect() {
       "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
     }
-    is_installed() {
+    has_command() {
       type "$@" &> /dev/null
-    }
-    is_defined() {
-      declare -F "$1" > /dev/null
     }
     main() {
       [ $EUID = 0 ] || fail "run this with sudo."
@@ -678,7 +675,7 @@ write_files:
       esac
     }
     call_step() {
-      if ! is_defined "step_${1-}"; then
+      if ! has_command "step_${1-}"; then
         echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
         exit 64
       fi
@@ -826,10 +823,10 @@ write_files:
     }
     use_aws() {
       PATH=/snap/aws-cli/current/bin:$PATH:/snap/bin
-      if is_installed apt-get; then
-        is_installed aws || apt-get -qy install awscli || snap install aws-cli --classic
+      if has_command apt-get; then
+        has_command aws || apt-get -qy install awscli || snap install aws-cli --classic
       else
-        is_installed aws || yum_install /usr/bin/aws
+        has_command aws || yum_install /usr/bin/aws
       fi
       export no_proxy=169.254.169.254,${no_proxy-${NO_PROXY-}}
       AWS_DEFAULT_REGION=$(instance_metadata placement/region)
@@ -840,16 +837,16 @@ write_files:
         --filters "Name=resource-id,Values=$(instance_metadata instance-id)" "Name=key,Values=$1"
     }
     step_packages() {
-      if is_installed apt-get; then
+      if has_command apt-get; then
         dpkg --configure -a || true
-        if is_installed chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+        if has_command chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
           return
         fi
         timeout 5m apt-get -qq update
-        apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || is_installed chattr git mkfs.xfs nvme
-        is_installed dockerd || apt-get -qy install docker.io
-        is_installed docker || apt-get -qy install docker-cli
-      elif ! is_installed chattr cmp dockerd git mkfs.xfs nvme; then
+        apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || has_command chattr git mkfs.xfs nvme
+        has_command dockerd || apt-get -qy install docker.io
+        has_command docker || apt-get -qy install docker-cli
+      elif ! has_command chattr cmp dockerd git mkfs.xfs nvme; then
         yum_install diffutils docker e2fsprogs git nvme-cli xfsprogs
       fi
     }

@@ -224,12 +224,7 @@ extension BootPart {
     },
     .functions(.zookeeperUsers) { $0.cluster.canCreateUsers(on: $0.node) && $0.cluster.keepsUsersInZooKeeper },
     .step(.pem, with: "`security` and `metrics`") { $0.cluster.isSecured && $0.cluster.hasMetrics },
-    .step(.services, with: "companion services") { $0.rendered.hasOtherServices },
-    .step(.lifecycleHook, with: "`lifecycle_hook`") { $0.cluster.hasLifecycleHook }.reading([
-      NodeVariable("GROUP", needsNewInstance: .never) { context in
-        context.cluster.nodeGroups.first { $0.nodes.contains { $0.id == context.node.id } }?.name
-      }
-    ]),
+    // Neither of these two needs a companion service, whose image may be unavailable for hours.
     .step(.topics, isOptional: true, with: "[`topics`](use.md#topics), on the first node") {
       $0.cluster.createsTopics(on: $0.node)
     }.reading([
@@ -238,6 +233,12 @@ extension BootPart {
     .step(.bundle, isOptional: true, with: "a bundle with only the monitoring files") {
       $0.cluster.bundle == .monitoring && $0.cluster.files(on: [$0.node]).contains(where: $0.cluster.isBundled)
     },
+    .step(.services, with: "companion services") { $0.rendered.hasOtherServices },
+    .step(.lifecycleHook, with: "`lifecycle_hook`") { $0.cluster.hasLifecycleHook }.reading([
+      NodeVariable("GROUP", needsNewInstance: .never) { context in
+        context.cluster.nodeGroups.first { $0.nodes.contains { $0.id == context.node.id } }?.name
+      }
+    ]),
     .step(.kafkaManager, with: "`kafka-manager`", isNeeded: hasKafkaManager),
     .step(.extraPackages, isOptional: true, with: "`cloud_config: {packages: […]}`") { !$0.cluster.packages.isEmpty }
       .reading([

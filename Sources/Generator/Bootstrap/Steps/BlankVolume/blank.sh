@@ -44,6 +44,7 @@ wait_if_blank() {
   volume_id > "$MOUNT/.volume-id"
   sync "$MOUNT/.volume-id"
   chattr -i "$MOUNT/kafka-data"
+  restrict_directories # with keys
 }
 
 # The functions that this calls share its variables: the `brokers` that respond, their `partitions`, and the `others` at risk.

@@ -1,6 +1,8 @@
 #!/bin/bash
 # Registers the cluster with Kafka Manager.
 step_kafka-manager() {
+  # A restart can remove the service, but not this step.
+  grep -q kafka-manager: "$COMPOSE_FILE" || return 0
   # Check the text of the response, because Kafka Manager returns HTTP status 200 even for errors.
   # -x '' turns off any proxy.
   sed -n 's/^KAFKA_MANAGER_PASSWORD=/user=admin:/p' "$MOUNT/.kafka-node" |

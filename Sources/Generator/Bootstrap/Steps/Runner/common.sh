@@ -29,11 +29,7 @@ connect() {
   "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
 }
 
-is_installed() {
+# A command is a program or a function. A node has only the functions that its cluster needs.
+has_command() {
   type "$@" &> /dev/null
-}
-
-# A node has only the functions that its cluster needs.
-is_defined() {
-  declare -F "$1" > /dev/null
 }

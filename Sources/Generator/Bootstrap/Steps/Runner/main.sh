@@ -14,7 +14,7 @@ main() {
 }
 
 call_step() {
-  if ! is_defined "step_${1-}"; then
+  if ! has_command "step_${1-}"; then
     echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
     exit 64
   fi

@@ -87,7 +87,7 @@ read_acls() {
   local acls
   acls=$(tool kafka-acls --bootstrap-server $BOOTSTRAP --list < /dev/null) || fail "could not list Kafka's ACLs."
   known_users=''
-  if is_defined describe_users; then
+  if has_command describe_users; then
     known_users=$(describe_users < /dev/null) || fail "could not list Kafka's users."
   fi
   {

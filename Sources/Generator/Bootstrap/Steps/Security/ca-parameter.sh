@@ -12,8 +12,8 @@ print_ca() {
 # could take over the cluster.
 check_pin() {
   local own=$KEYS/ca.pem
-  # A replacement instance has no ca.pem yet, so it uses the copy of the CA certificates on the data volume.
-  if [ ! -e "$own" ]; then
+  # A replacement instance has no ca.pem yet, and a power loss during a renewal can empty it. The data volume has a copy.
+  if [ ! -s "$own" ]; then
     own=$MOUNT/.pinned-ca.pem
   fi
   # Nothing is pinned if the volume is new, or was set up by an earlier version of this program.
@@ -23,8 +23,7 @@ check_pin() {
   echo "The unsigned CA has $(openssl x509 -noout -fingerprint -sha256 -in ca.pem)." >&2
   [ "$subcommand" = certificates ] ||
     fail "$AUTHORITY_PARAMETER holds a new CA that the current CA did not sign." \
-      "If you replaced the CA or restored an old snapshot, run on this node: sudo kafka-node certificates." \
-      "Otherwise restore the previous version of the parameter."
+      "Only if you replaced the CA or restored an old snapshot, run on this node: sudo kafka-node certificates"
 }
 
 is_signed() {

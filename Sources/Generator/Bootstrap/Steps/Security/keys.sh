@@ -2,13 +2,10 @@
 # Creates a private key and a one-year certificate for each service that connects to Kafka. Certificates are renewed every month. A
 # change of the node's host names or of the CA also triggers a renewal.
 step_keys() {
-  local name
-  if ! is_installed openssl; then
+  if ! has_command openssl; then
     { timeout 5m apt-get -qq update && apt-get -qy install openssl; } || yum_install openssl
   fi
-  for name in $DATA_DIRECTORIES; do
-    case $name in kafka-data | controller-data | zk-data | zk-txn-logs) chmod 700 "$MOUNT/$name" ;; esac
-  done
+  restrict_directories
   find_purpose
   if needs_certificates; then
     step_certificates
@@ -19,10 +16,18 @@ step_keys() {
   fi
 }
 
-# Valid certificates are reused, so that a reboot works without network access. A new data volume always needs new certificates,
-# because it has a different key store password.
+# The directories hold records and password hashes. Not even root may change one that lock_if_blank has made immutable, so
+# wait_if_blank calls this again.
+restrict_directories() {
+  local name
+  for name in "$MOUNT"/{kafka-data,controller-data,zk-data,zk-txn-logs}; do
+    [ ! -w "$name" ] || chmod 700 "$name"
+  done
+}
+
+# Valid certificates are reused, so that a reboot works without network access.
 needs_certificates() {
-  [ ! -L "$MOUNT/.certificates" ] || [ "$purpose" != "$(cat "$KEYS/made-for" 2> /dev/null)" ] ||
+  [ "$purpose" != "$(cat "$KEYS/made-for" 2> /dev/null)" ] ||
     (($(awk 'END {print $2 + 0}' "$KEYS/ends") < $(date +%s))) || is_due
 }
 
@@ -93,7 +98,8 @@ prepare_directory() {
 find_purpose() {
   NAMES=$CERTIFICATE_NAMES
   add_metadata_names # with metadata-names
-  purpose="$CERTIFICATES, $JAAS, $NAMES"
+  # Each data volume has its own password for the key stores.
+  purpose="$CERTIFICATES, $JAAS, $NAMES, $(sed -n 's/^KEY_STORE_PASSWORD=//p' "$MOUNT/.kafka-node" | sha256sum)"
   # With SASL/PLAIN, the broker's JAAS file lists the users, so the file must be recreated when the users change.
   purpose+=", $(list_users)" # with plain-logins
 }

@@ -29,7 +29,7 @@ step_new-passwords() {
   local name
   rm -f "$MOUNT/.users" "$KEYS/passwords"
   "$0" passwords
-  if is_defined create_user && has_word "$STEPS" new-users; then
+  if has_command create_user && has_word "$STEPS" new-users; then
     for name in $(list_users); do
       create_user "$name"
     done

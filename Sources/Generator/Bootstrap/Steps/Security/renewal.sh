@@ -4,7 +4,7 @@
 step_renewal() {
   local step output error=''
   for step in authority user-certificates renew-if-due; do
-    is_defined "step_$step" || continue
+    has_command "step_$step" || continue
     output=$("$0" $step 2>&1) || error=${error:-${output##*$'\n'}}
     echo "$output"
   done
@@ -35,16 +35,13 @@ step_renew-if-due() {
 step_renew() {
   local listener settings=''
   step_certificates
-  for listener in $(docker exec broker env | sed -n 's/^KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=//p' | tr , ' '); do
-    if [[ $listener != *SSL ]]; then
-      continue
-    fi
-    listener=${listener%:*}
+  for listener in $(docker exec broker env | grep ^KAFKA_LISTENER_SECURITY_PROTOCOL_MAP= | grep -oP '[^=,]+(?=:\w*SSL)'); do
     settings+=",listener.name.${listener,,}.ssl.keystore.location=/etc/kafka/secrets/node.p12"
   done
   if ! tool kafka-configs --bootstrap-server $BOOTSTRAP --alter --entity-type brokers --entity-name "$BROKER_ID" \
     --add-config "${settings#,}"; then
-    rm "$KEYS/made-for"
+    # The renewal stays due, but a reboot can use these certificates without the CA.
+    touch -d @0 "$KEYS/made-for"
     fail "the broker rejected its new certificate. The node retries tomorrow."
   fi
   rm -f "$KEYS/renewal-error"
@@ -65,12 +62,10 @@ days_left() {
   local service start end
   end=$(for service in $CERTIFICATES; do
     start=$(docker inspect -f '{{if .State.Running}}{{.State.StartedAt}}{{end}}' "${service%:*}" 2> /dev/null)
-    if [ -z "$start" ]; then
-      continue
-    fi
+    [ "$start" ] || continue
     awk -v start="$(date -d "$start" +%s)" '$1 <= start {end = $2} END {print end + 0}' "$KEYS/ends"
   done | sort -n | head -n 1)
-  if [ -n "$end" ]; then
+  if [ "$end" ]; then
     echo $(((end - $(date +%s)) / 86400))
   fi
 }

@@ -54,7 +54,7 @@ print_expiry() {
 
 # make_stores SERVICE: creates the key store, trust store and client settings for a service.
 make_stores() {
-  local directory=services/$1 user=$1 use=serverAuth,clientAuth own="$1 $NAMES" known
+  local directory=services/$1 user=$1 use=serverAuth,clientAuth own="$1 $NAMES"
   case $1 in
     # All brokers and controllers are the same Kafka superuser.
     broker | controller) user=kafka ;;
@@ -73,8 +73,8 @@ make_stores() {
   # Schema Registry gets a second certificate for HTTPS, because its clients verify the host name. The subject is `localhost`, which
   # has no ACLs in Kafka.
   if [ "$1" = schema-registry ]; then
-    known=$(cut -d ' ' -f 1,2 <<< "$NAMES")
-    make_key_store localhost serverAuth,clientAuth "$1" $known > "$directory/https.p12"
+    # shellcheck disable=SC2046  # two names
+    make_key_store localhost serverAuth,clientAuth "$1" $(cut -d ' ' -f 1,2 <<< "$NAMES") > "$directory/https.p12"
   fi
   print_trust_store > "$directory/ca.jks"
   # Raise request.timeout.ms. Some tools wait only five seconds for the TLS handshake, which is too short for a JVM that has just

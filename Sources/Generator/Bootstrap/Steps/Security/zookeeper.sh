@@ -3,7 +3,7 @@
 # beforehand, because Kafka Manager does not authenticate and could not create it later.
 step_zookeeper() {
   # Leave the znodes open while some brokers do not authenticate yet.
-  if [ -n "${ZOOKEEPER_ACL-}" ]; then
+  if [ "${ZOOKEEPER_ACL-}" ]; then
     return
   fi
   printf '%s\n' 'create /kafka-manager {}' 'setAcl / sasl:kafka:cdrwa,world:anyone:r' 'getAcl /' quit |

@@ -4,7 +4,7 @@
 step_extra-packages() {
   local name missing=''
   for name in $PACKAGES; do
-    if is_installed apt-get; then
+    if has_command apt-get; then
       # Keep a settings file from `write_files`, as cloud-init does. dpkg would otherwise stop to ask about it.
       apt-get -qy --no-upgrade -o dpkg::options::=--force-confold install "$name" || missing+=" $name"
     else

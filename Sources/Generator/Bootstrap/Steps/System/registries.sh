@@ -2,8 +2,8 @@
 # Configures Docker to log in to Amazon ECR with the instance role.
 step_registries() {
   local config=$HOME/.docker/config.json helpers
-  if ! is_installed docker-credential-ecr-login; then
-    if is_installed apt-get; then
+  if ! has_command docker-credential-ecr-login; then
+    if has_command apt-get; then
       timeout 5m apt-get -qq update
       apt-get -qy install amazon-ecr-credential-helper
     else
