@@ -247,11 +247,12 @@ struct StatusTests {
     let machine = try Machine(profile: profile)
     let functions = try String(contentsOfFile: "\(clusterCommands)/OnNode/on-node.sh", encoding: .utf8)
     try machine.write(functions, to: "/on-node.sh")
-    let markers = try NodeFix.all(of: rendering(profile: "cluster: prod\n" + profile).cluster).map(\.marker)
+    let cluster = try rendering(profile: "cluster: prod\n" + profile).cluster
+    let markers = (NodeFix.dataFixes(of: cluster) + NodeFix.bootFixes(of: cluster)).map(\.marker)
     let run = try machine.run(
       "mv /bundle.sh /etc/kafka-node; . /on-node.sh; list_missing_markers \(markers.joined(separator: " ")) later_fix"
     )
-    #expect(markers.count == 6 && run.output == "lacks: later_fix\n", "\(run.output)")
+    #expect(markers.count == 7 && run.output == "lacks: later_fix\n", "\(run.output)")
   }
 
   @Test(

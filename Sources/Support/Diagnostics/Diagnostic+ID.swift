@@ -85,6 +85,7 @@ extension Diagnostic.ID {
   package static let connectChanged: Self = .init("connect-changed")
   package static let connectImageChanged: Self = .init("connect-image-changed")
   package static let controlCharacter: Self = .init("control-character")
+  package static let bootFixPending: Self = .init("boot-fix-pending")
   package static let dataFixPending: Self = .init("data-fix-pending")
   package static let defaultDelivery: Self = .init("default-delivery")
   package static let differentServices: Self = .init("different-services")

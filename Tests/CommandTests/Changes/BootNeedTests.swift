@@ -28,4 +28,23 @@ import Testing
       try scratch.run(["render", "cluster.yaml"]).status == 0 && scratch.read("output/a/cluster.json") == manifest
     )
   }
+
+  @Test func `removing security replaces the instances, which could no longer renew their certificates`() throws {
+    let head = profile("a", release: "8.3.0", "services: [controller, broker]\n")
+    let scratch = try rendered(head + "security: {plaintext: everybody}")
+    try scratch.write(head, to: "cluster.yaml")
+    let plan = try scratch.run(["render", "cluster.yaml", "--json"]).output
+    #expect(plan.ranges(of: #""action": "replacement""#).count == 3, "\(plan)")
+  }
+
+  @Test func `a missing boot fix is a note, once, and restarts nothing`() throws {
+    let scratch = try rendered(profile("a", release: "8.3.0", "security: {}\nuser_data_form: bundle"))
+    let outcome = try scratch.shell(
+      """
+      sed -i /restrict_directories/d output/a/bundle.sh
+      for _ in 1 2; do "$PROGRAM" render cluster.yaml 2>&1 | grep -oE 'note: output/a.* lacks a fix|needs a (restart|new instance)'; done
+      """
+    )
+    #expect(outcome.output == "note: output/a: the previous user-data lacks a fix\n")
+  }
 }

@@ -3,7 +3,7 @@ package import Cluster
 import Services
 import Text
 
-/// A fix in the boot steps that protects data, which a running node gets only by being replaced.
+/// A fix in the boot steps, which a running node gets only by being replaced.
 package struct NodeFix: Sendable {
   /// The first version of this program that has the fix.
   private let version: Version
@@ -13,7 +13,18 @@ package struct NodeFix: Sendable {
   package let risk: String
   private let applies: @Sendable (Cluster) -> Bool
 
-  private static let all: [NodeFix] = [
+  /// These matter to an instance with a blank or restored volume, so running instances can do without them.
+  private static let bootFixes: [NodeFix] = [
+    NodeFix(
+      version: Version(0, 12, 0),
+      marker: "restrict_directories",
+      risk: "a secured broker that has to wait on a blank or restored volume never starts"
+    ) {
+      $0.isSecured && $0.holdsBlankBrokers
+    }
+  ]
+
+  private static let dataFixes: [NodeFix] = [
     NodeFix(version: Version(0, 5, 0), marker: "SIGNATURE=", risk: "a node accepts a forged CA") {
       $0.security?.parameter != nil
     },
@@ -50,6 +61,12 @@ package struct NodeFix: Sendable {
     return !code.bytewise.contains(marker)
   }
 
-  /// The fixes that matter to a cluster, and that its new instances have.
-  package static func all(of cluster: Cluster) -> [NodeFix] { all.filter { $0.applies(cluster) } }
+  /// The fixes that protect a cluster's data.
+  package static func dataFixes(of cluster: Cluster) -> [NodeFix] { dataFixes.filter { $0.applies(cluster) } }
+
+  /// The fixes that only a cluster's next instances need.
+  package static func bootFixes(of cluster: Cluster) -> [NodeFix] { bootFixes.filter { $0.applies(cluster) } }
+
+  /// The row in a table of `cluster.sh`.
+  package var row: String { "\(marker) \(risk)" }
 }

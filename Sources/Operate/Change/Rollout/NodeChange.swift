@@ -107,8 +107,11 @@ package struct NodeChange: Hashable, Sendable {
     let hasSameComposeFile = action == .nothing
     for key in Self.changedKeys(old, new) {
       if let name = key.removingPrefix("node.env.").map(String.init) {
-        // Ignore a removed setting: it does no harm on a running node.
-        guard let value = new[key] else { continue }
+        guard let value = new[key] else {
+          // A leftover setting does no harm, except that a node would keep renewing certificates, and lose its access to the CA.
+          if name == "CERTIFICATES" { variables.append(name) }
+          continue
+        }
         let replacement = NodeVariable.replacements[name]
         if replacement == .ifServiceAdded && hasSameComposeFile { continue }
         if replacement != .ifItemAdded && replacement != .ifServiceAdded

@@ -63,7 +63,8 @@ package struct Rollout: Sendable {
     let acls = cluster.aclsFile
     // The oldest output has no version.
     let program = deployment?.manifest.text("program").flatMap(Version.init) ?? Version(0, 0, 0)
-    let fixes = NodeFix.all(of: cluster).filter { $0.isMissing(fromCode: deployment?.nodeCode, renderedBy: program) }
+    let isMissing = { (fix: NodeFix) in fix.isMissing(fromCode: deployment?.nodeCode, renderedBy: program) }
+    let fixes = NodeFix.dataFixes(of: cluster).filter(isMissing)
     for node in nodes {
       var entry = node.manifestEntry
       var hashes = AcceptedHashes(launch: node.launchHash, composeFile: node.composeFile, acls: acls)
@@ -90,6 +91,20 @@ package struct Rollout: Sendable {
     guard let state else { return }
     report(fixes, in: state.directory, into: &diagnostics)
     reportSecurityFixes(in: state.directory, into: &diagnostics)
+    reportBootFixes(NodeFix.bootFixes(of: cluster).filter(isMissing), in: state.directory, into: &diagnostics)
+  }
+
+  /// Reports the fixes that the launch templates need, unless a replacement of all nodes deploys them anyway.
+  private func reportBootFixes(_ fixes: [NodeFix], in directory: String, into diagnostics: inout DiagnosticCollector) {
+    if fixes.isEmpty || changes.values.allSatisfy({ $0.action == .replacement }) { return }
+    diagnostics.note(
+      .bootFixPending,
+      "\(directory): the previous user-data lacks a fix, without which " + fixes.map(\.risk).joined(separator: "; "),
+      at: nil,
+      help:
+        "run `\(ChangePlan.script(in: directory)) launch --no-wait`, or deploy the new user-data yourself. "
+        + "That restarts nothing, and every new instance then has the fix"
+    )
   }
 
   /// Warns once, when this version first renders the cluster: the files don't show which instances are replaced later.

@@ -6,8 +6,13 @@ run_replace() {
   local volume instance difference advice="Check $self status. Running replace again would terminate the new instance."
   take_lock
   check_replaceable "$1"
-  check_successors "$1"
   volume=$(volume "$1")
+  if [ "$volume" ]; then
+    warn_of_unfixed_templates "$1" "To deploy the fix first, run $self launch --no-wait."
+  else
+    warn_of_unfixed_templates "$1" "This command deploys the fix, unless you maintain the template yourself."
+  fi
+  check_successors "$1"
   instance=$(instance "$1")
   difference=${instance:+$(instance_difference "$1" "$instance")}
   if [ "$volume" ]; then

@@ -138,6 +138,7 @@ find_causes() {
   sed -nE "
     s/.*UnknownHostException: ([^ :]+).*/\1 does not resolve. Create its DNS record./p
     s/.*Recovering unflushed.*/Kafka is recovering its logs after an unclean shutdown. Wait, and do not restart other brokers./p
+    s/.*chmod: .*kafka-data.*Operation not permitted.*/This instance lacks a fix, and cannot start. See: kafka-cloud-init help Operation not permitted/p
     s/.*No space left on device.*/No space left on a volume. Enlarge it./p
     s/.*Killed process [0-9]+ \(java\).*/Linux killed a Java process for lack of memory. Set a smaller heap or a larger instance.type, render, and run roll./p
     s/.*OutOfMemoryError: (Java heap|GC overhead).*/A Java process ran out of heap. Set a larger heap, render, and run roll./p

@@ -1,7 +1,14 @@
-# Stores and deletes the bundle.
+# Stores, reads and deletes the bundle.
 bundle_name() { echo "$BUNDLE_PATH/$(openssl dgst -sha256 < bundle.sh | sed 's/.* //')"; }
 bundle_parts() { gzip -9nc bundle.sh | base64 | tr -d '\n' | fold -w 4000; }
 list_bundles() { [ -z "$BUNDLE_PATH" ] || aws ssm get-parameters-by-path --path "$BUNDLE_PATH" --query 'Parameters[].[Name]'; }
+
+# print_bundle NAME
+print_bundle() {
+  if [ -e bundle.sh ] && [ "$1" = "$(bundle_name)" ]; then cat bundle.sh && return; fi
+  aws ssm get-parameters-by-path --path "${1%/*}" --query 'Parameters[].[Name, Value]' |
+    sed -n "s|^$1-||p" | sort -n | cut -f 2 | tr -d '\n' | base64 --decode | gzip -d
+}
 
 plan_bundle() {
   if [ -e bundle.sh ] && [ "$USES_AWS_CLI" ]; then plan_step "Store bundle.sh in Parameter Store, as the parts of $(bundle_name)."; fi

@@ -1,0 +1,37 @@
+import TestSupport
+import Testing
+
+extension ClusterScriptTests {
+  @Test(.enabled(if: hasAWS, missingAWS), arguments: ["gzip", "bundle"])
+  func `replace and restore report a launch template without a boot fix, until launch deploys it`(form: String) throws {
+    let script = #"""
+      \#(Self.snapshots)
+      # Remove the fix from the rendered files, as an earlier version wrote them.
+      cd output/$CLUSTER
+      hash() { sha256sum bundle.sh 2> /dev/null | cut -c -64 | grep . || echo no-bundle; }
+      old=$(hash)
+      [ ! -e bundle.sh ] || sed -i s/restrict_directories/chmod/ bundle.sh
+      for directory in broker-?; do
+        sed -i "s/restrict_directories/chmod/; s/$old/$(hash)/" $directory/user-data.yaml
+        sed -i "s|\"UserData\": \"[^\"]*|\"UserData\": \"$(gzip -9 < $directory/user-data.yaml | base64 -w 0)|" $directory/launch-template.json
+      done
+      cd ../..
+      touch lab/no-claim
+      cluster launch --no-wait
+      back_up 2026-12-21T03:00
+      instances > first
+      draw
+      count() { : > lab/said; cluster "$@" --dry-run > /dev/null || true; echo "$1: $(grep -c 'template lacks a fix' lab/said)"; }
+      count replace 1; count restore 2026-12-21
+      cluster launch --no-wait
+      count replace 1
+      instances | cmp - first
+      """#
+    let more = "services: [controller, broker]\nsecurity: {}\nuser_data_form: \(form)"
+    let outcome = try run(script, "fix-\(form)", more)
+    #expect(
+      outcome.status == 0 && outcome.output == "replace: 1\nrestore: 1\nreplace: 0\n",
+      "\(outcome.output)\(outcome.errors)"
+    )
+  }
+}
