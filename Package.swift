@@ -121,7 +121,7 @@ let package = Package(
     .testTarget(
       name: "BootstrapTests",
       dependencies: rendering + ["TestSupport"],
-      exclude: ["Commands", "machine.sh", "network.py"]
+      exclude: ["Commands", "Sweep", "machine.sh", "network.py"]
     ),
     .testTarget(name: "CatalogTests", dependencies: facts + ["TestSupport"], exclude: ["instance_types.py"]),
     .testTarget(name: "ServicesTests", dependencies: facts + ["Services", "TestSupport"]),

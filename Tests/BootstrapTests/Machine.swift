@@ -129,13 +129,19 @@ final class Machine {
     (environment.firstMatch(of: #/\nSTEPS='(.*)'/#)?.1 ?? "").split(separator: " ").map(String.init)
   }
 
-  init(_ settings: [String: String] = [:], profile: String = Machine.plain) throws {
-    let name = "c-\(UUID().uuidString.prefix(8).lowercased())"
-    cluster = name
-    directory = "/var/tmp/kafka-node.\(UUID().uuidString)"
+  convenience init(_ settings: [String: String] = [:], profile: String = Machine.plain) throws {
+    let name = Self.newClusterName()
     let files = try Self.files(profile: profile).mapValues {
       $0.replacingOccurrences(of: Self.anyCluster, with: name, options: .literal)
     }
+    try self.init(settings, cluster: name, files: files)
+  }
+
+  static func newClusterName() -> String { "c-\(UUID().uuidString.prefix(8).lowercased())" }
+
+  init(_ settings: [String: String] = [:], cluster: String, files: [String: String]) throws {
+    self.cluster = cluster
+    directory = "/var/tmp/kafka-node.\(UUID().uuidString)"
     environment = files["/etc/kafka-node/node.env"] ?? ""
     for (path, content) in files { try write(content, to: path) }
     // /dev and /sys belong to the host that runs the tests.
@@ -169,6 +175,21 @@ final class Machine {
   func set(_ settings: [String: String]) throws {
     let all = ["VOLUME_UUID": uuid, "REPOSITORY": "file:///repository", "COMMIT": "5.3.1-post"].merging(settings) { $1 }
     try write(environment + all.map { "\($0)='\($1)'\n" }.joined(), to: "/etc/kafka-node/node.env")
+  }
+
+  /// Saves the root disk for `replaceRoot`.
+  func saveRoot() throws { try #require(shell("cp -a \(directory)/upper \(directory)/saved").status == 0) }
+
+  /// Returns to the saved root disk, except for the top-level files that stand in for other systems.
+  func replaceRoot(keeping names: [String] = []) throws {
+    let run = shell(
+      """
+      set -e; cd \(directory); mv upper old; cp -a saved upper
+      for name in \(names.joined(separator: " ")); do [ ! -e old/$name ] || cp -a old/$name upper; done
+      chattr -f -R -i old || true; rm -r old
+      """
+    )
+    try #require(run.status == 0, "\(run.output)")
   }
 
   /// Gives the machine a network.
@@ -314,9 +335,12 @@ let clusterCommands = URL(fileURLWithPath: tests + "/../../Sources/Operate/Opera
 /// The files, by path, that the user-data of a profile's first launch template writes, and its bundle as /bundle.sh.
 func userDataFiles(profile: String) throws -> [String: String] {
   let rendering = try rendering(profile: profile)
-  let tree = try parsed(String(decoding: rendering.nodeGroups[0].document, as: UTF8.self))
   let bundle = rendering.files.first { $0.path == "bundle.sh" }.map { String(decoding: $0.bytes, as: UTF8.self) }
-  let files = tree.mapping?["write_files"]?.sequence ?? []
+  return try files(ofUserData: String(decoding: rendering.nodeGroups[0].document, as: UTF8.self), bundle: bundle)
+}
+
+func files(ofUserData document: String, bundle: String?) throws -> [String: String] {
+  let files = try parsed(document).mapping?["write_files"]?.sequence ?? []
   let written = Dictionary(
     uniqueKeysWithValues: files.compactMap { file in
       guard let path = file.mapping?["path"]?.scalar, let content = file.mapping?["content"]?.scalar else { return nil }
