@@ -115,7 +115,7 @@ for name in ("zookeeper", "elr"):
     scenario(f"stale-record-{name}", "the status reports a registered broker whose host name resolves to another address", after=after)(stale_record)
     if name == "zookeeper":
         scenario("other-zookeeper", "the status reports a ZooKeeper server that is down on another node", after=after)(other_zookeeper)
-    scenario(f"restored-{name}", "a whole cluster starts from snapshots without a further step", after=after)(restored)
+        scenario("restored-zookeeper", "a whole cluster starts from snapshots without a further step", after=after)(restored)
     scenario(f"older-snapshot-{name}", "the broker that stopped last returns with an older snapshot; it waits, and no record is lost",
              after=after)(partial(older_snapshot, is_crash=name == "elr"))
 

@@ -1,6 +1,7 @@
 """The README of the committed cluster `asg`, followed against a local AWS API whose instances are machines of the lab."""
 import base64
 import contextlib
+import shutil
 import threading
 
 from . import checks, local_api, manual
@@ -10,6 +11,7 @@ from .network import REGION, SLOTS
 from .places import program, sh
 from .profile import settings
 from .runner import Skipped, scenario
+from .volume import Volume
 
 
 class Account:
@@ -21,7 +23,7 @@ class Account:
         self.lab, self.directory, self.readme = lab, lab.profile.folder.parent, lab.profile.folder / lab.profile.name / "README.md"
         self.api = local_api.LocalAPI(self.directory / "api", REGION, lab.profile.name)
         lab.internet.aws_port = self.api.port
-        self.volumes = {}
+        self.volumes, self.snapshots = {}, {}
         # The machines' addresses by those of their instances, for DNS records that cluster.sh has written.
         self.addresses = {}
         (self.api.lab / "no-claim").touch()
@@ -90,6 +92,12 @@ class Account:
             if self.api.denials:
                 raise Failed(self.api.denials)
 
+    def new_volume(self, id: str, name: str = "sdf") -> Volume:
+        volume = self.lab.volume(name=name, id=id)
+        if snapshot := self.snapshots.get(self.api.aws(f"ec2 describe-volumes --volume-ids {id}", "Volumes[].SnapshotId")):
+            shutil.copyfile(snapshot.path, volume.path)
+        return volume
+
     def apply(self) -> None:
         attached = dict(self.api.rows("ec2 describe-volumes --filters Name=tag-key,Values=kafka-broker-id", "Volumes[].Attachments[].[InstanceId, VolumeId]"))
         for machine in self.lab.machines:
@@ -98,7 +106,7 @@ class Account:
                 machine.kill()
             elif machine.instance_id in attached and not machine.volumes:
                 id = attached[machine.instance_id]
-                volume = self.volumes[id] = self.volumes.get(id) or self.lab.volume(id=id)
+                volume = self.volumes[id] = self.volumes.get(id) or self.new_volume(id)
                 # In QEMU, the guest's `nvme` derives the device name from the serial, which the local API chose at random.
                 machine.out(f"sed -i 's/vol0f[*]/{volume.serial}/' /usr/local/sbin/nvme")
                 machine.attach(volume)

@@ -203,7 +203,8 @@ CLUSTERS = {
 for name, (profile, options, start) in CLUSTERS.items():
     scenario(f"blank-{name}", "three nodes that run only Kafka", profile=profile, options=options)(start)
     for stop in ("stopped", "crashed"):
-        for order in ("last", "first"):
+        # tutorial-election covers a blank broker that returns last to a cluster with eligible leader replicas.
+        for order in ("first",) if name == "elr" else ("last", "first"):
             scenario(f"blank-{name}-{stop}-{order}", f"all brokers have {stop}; the one with a blank volume returns {order}, and no record is lost",
                      after=f"blank-{name}")(partial(lose_volume, is_crash=stop == "crashed", is_first=order == "first"))
     scenario(f"blank-{name}-majority", "two blank voters form a quorum; the survivor keeps its records, and the cluster is recovered",

@@ -24,23 +24,22 @@ def wait_for_brokers(machines: list[Machine]) -> None:
         machine.wait_for_boot()
 
 
-def late_node(lab: Lab) -> list[Machine]:
+@scenario("late-zookeeper", "a first launch completes when two nodes are late; meanwhile, the status names them, and no lost volume", profile="prod",
+          options=settings("services=[zookeeper, broker]"))
+def late_nodes(lab: Lab) -> list[Machine]:
     # Two ZooKeeper servers of three would start without the third.
-    machines = start_nodes(lab, count=1 if "zookeeper" in lab.profile.nodes[0].services else 2)
+    machines = start_nodes(lab, count=1)
     machines[0].wait_for_console("step start failed")
-    machines[0].advice = checks.problems(machines[0])
-    for machine in machines:
-        if not machine.is_on:
-            machine.power_on()
+    status = checks.problems(machines[0])
+    expect_match(status, rf"waiting for .*{machines[2].node.host}:2181\. Check its instance, DNS record and port", "the status")
+    expect(re.findall("lost|volume|elect", status), [], "words about lost data")
+    for machine in machines[1:]:
+        machine.power_on()
     wait_for_brokers(machines)
     return machines
 
 
-def advice(_: Lab, machines: list[Machine]) -> None:
-    expect_match(machines[0].advice, rf"waiting for .*{machines[2].node.host}:(9093|2181)\. Check its instance, DNS record and port", "the status")
-    expect(re.findall("lost|volume|elect", machines[0].advice), [], "words about lost data")
-
-
+@scenario("relaunched-zookeeper", "a quorum that knows a broker but no topic is new", after="late-zookeeper")
 def relaunched(lab: Lab, machines: list[Machine]) -> None:
     """Leaves what a relaunch of the first broker to register leaves: a quorum that knows a broker, and no broker with data."""
     for machine in machines:
@@ -54,10 +53,11 @@ def relaunched(lab: Lab, machines: list[Machine]) -> None:
     checks.write_records(lab, machines[0], replicas=3)
 
 
-for name, profile, voter in [("zookeeper", "prod", "zookeeper"), ("kraft", "kraft-prod", "controller")]:
-    scenario(f"late-{name}", "a first launch completes when its last node is late", profile=profile, options=settings(f"services=[{voter}, broker]"))(late_node)
-    scenario(f"late-{name}-advice", "meanwhile, the status named that node, and no lost volume", after=f"late-{name}")(advice)
-    scenario(f"late-{name}-relaunched", "a quorum that knows a broker but no topic is new", after=f"late-{name}")(relaunched)
+@scenario("relaunched-kraft", "a quorum that knows a broker but no topic is new", profile="kraft-prod", options=settings("services=[controller, broker]"))
+def relaunched_kraft(lab: Lab) -> None:
+    machines = start_nodes(lab)
+    wait_for_brokers(machines)
+    relaunched(lab, machines)
 
 
 @scenario("unregistered", "a controller whose registration has timed out is restarted (KAFKA-20247)", profile="kraft-prod",

@@ -128,7 +128,7 @@ def take_over(lab: Lab) -> None:
 
 @scenario("mirror-target", "the tutorial's cluster is launched, from an image with MirrorMaker", profile="orders", options=settings("delivery=[launch-template]"))
 def launch_target(lab: Lab) -> MovingWorkstation:
-    return tutorial.launch(lab, MovingWorkstation)
+    return tutorial.launch(lab, MovingWorkstation(lab))
 
 
 def remove_mirror_maker(user: MovingWorkstation) -> None:

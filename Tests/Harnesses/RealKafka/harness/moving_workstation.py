@@ -1,7 +1,5 @@
-"""A workstation for the procedures that move records: its shells keep their variables, and its snapshots have data."""
+"""A workstation for the procedures that move records: its shells keep their variables."""
 import json
-import shlex
-import shutil
 
 from . import checks, manual, mirror_maker
 from .connected import ConnectedWorkstation
@@ -12,8 +10,8 @@ from .places import checkout, sh
 class MovingWorkstation(ConnectedWorkstation):
     def launch(self) -> None:
         super().launch()
-        # The user's own values for the manual's examples; the contents of each snapshot.
-        self.values, self.snapshots = {}, {}
+        # The user's own values for the manual's examples.
+        self.values = {}
 
     def create_files(self) -> None:
         super().create_files()
@@ -39,28 +37,13 @@ class MovingWorkstation(ConnectedWorkstation):
             printed += self.on_node(on, commands) if on else self.shell(commands, typed=typed)
         return printed
 
-    def back_up(self, machine: Machine) -> str:
-        """Takes a snapshot of a running broker, with the volume's tags, as a backup policy with CopyTags does."""
-        volume = machine.volumes["data"]
-        tags = [{"Key": key, "Value": value} for key, value in self.api.rows(f"ec2 describe-volumes --volume-ids {volume.id}", "Volumes[].Tags[].[Key, Value]")]
-        specification = shlex.quote(json.dumps([{"ResourceType": "snapshot", "Tags": tags}]))
-        snapshot = self.api.aws(f"ec2 create-snapshot --volume-id {volume.id} --tag-specifications {specification}", "SnapshotId")
-        self.fill_snapshot(snapshot, machine)
-        return snapshot
-
-    def fill_snapshot(self, snapshot: str, machine: Machine) -> None:
-        self.snapshots[snapshot] = self.lab.volume()
-        self.on_node(machine, "fsfreeze --freeze /data")
-        shutil.copyfile(machine.volumes["data"].path, self.snapshots[snapshot].path)
-        self.on_node(machine, "fsfreeze --unfreeze /data")
-
     def plug_copy(self) -> Machine:
         """Gives the volume that is attached as /dev/sdg to its machine. Amazon Linux links that name (EC2 user guide, "Amazon EBS and NVMe")."""
-        (instance, snapshot, tags), = self.api.rows("ec2 describe-volumes --filters Name=attachment.device,Values=/dev/sdg",
-                                                    "Volumes[].[Attachments[0].InstanceId, SnapshotId, Tags[0].Key]")
+        (instance, volume, tags), = self.api.rows("ec2 describe-volumes --filters Name=attachment.device,Values=/dev/sdg",
+                                                    "Volumes[].[Attachments[0].InstanceId, VolumeId, Tags[0].Key]")
         checks.expect(tags, "None", "the copy's tags")
         machine = self.machine(instance)
-        machine.attach(self.lab.volume(lambda copy: shutil.copyfile(self.snapshots[snapshot].path, copy.path), name="/dev/sdg"), "copy")
+        machine.attach(self.new_volume(volume, "/dev/sdg"), "copy")
         self.on_node(machine, "ln -sf xvdg /dev/sdg")
         return machine
 

@@ -1,4 +1,5 @@
 """The tutorial's cluster, from `init` to `delete`, with the commands of the manual."""
+import re
 import time
 
 from . import checks, manual, security
@@ -26,11 +27,19 @@ def roll_with(user: ConnectedWorkstation, mistake: str) -> str:
     return user.shell("./output/orders/cluster.sh roll", status=1)
 
 
-@scenario("tutorial", "the secured Auto Scaling group is launched, and accepts a record from `connect` and from the Python producer", profile="orders",
-          options=settings("delivery=[launch-template]"), fast=True)
-def launch(lab: Lab, workstation: type[ConnectedWorkstation] = ConnectedWorkstation) -> ConnectedWorkstation:
+@scenario("tutorial", "the secured Auto Scaling group is launched with a late node, and accepts a record from `connect` and from the Python producer",
+          profile="orders", options=settings("delivery=[launch-template]"), fast=True)
+def launch_with_late_node(lab: Lab) -> ConnectedWorkstation:
+    """The launch times out unless it prints what the first two nodes are waiting for."""
+    user = ConnectedWorkstation(lab)
+    user.is_last_node_late = lambda: not re.search(r"is retrying: step start failed: waiting for kafka-3.orders.internal:\d+\. Check", user.printed)
+    launch(lab, user)
+    user.is_last_node_late = lambda: False
+    return user
+
+
+def launch(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
     checks.need_client()
-    user = workstation(lab)
     user.create_files()
     with user.followed():
         expect_match(user.run("tutorial", "launch"), "^All brokers are up", "the launch")

@@ -1,0 +1,81 @@
+"""Accidents of the tutorial's cluster, and their procedures in docs/recover.md."""
+import time
+
+from . import checks, manual, tutorial
+from .blank import HAS_STARTED, HELD
+from .checks import expect, expect_match
+from .connected import ConnectedWorkstation
+from .lab import Lab
+from .machine import Machine
+from .profile import settings
+from .runner import scenario
+
+
+def nodes(lab: Lab) -> list[Machine]:
+    return sorted(lab.machines, key=lambda machine: machine.node.id)
+
+
+def crash_brokers(machines: list[Machine]) -> None:
+    """The pause lets each broker's session expire. A broker that has crashed is no eligible leader replica either (KIP-966)."""
+    for machine in machines:
+        machine.out("docker kill broker; sleep 12")
+
+
+def start_brokers(machines: list[Machine]) -> None:
+    for machine in machines:
+        machine.out("docker start broker")
+    for machine in machines:
+        machine.out("kafka-node verify")
+
+
+def expect_recovery(lab: Lab, user: ConnectedWorkstation) -> None:
+    for machine in lab.machines:
+        machine.wait_for_boot()
+        machine.out("systemctl stop kafka-alarms.timer")
+        checks.wait_for_status(machine, "^healthy$")
+        expect(machine.out("stat -c %a /data/kafka-data"), "700", "the mode of the data directory")
+    expect(user.client.missing("payments", user.records), set(), "lost records")
+    lab.note(f"all {len(user.records)} acknowledged records read back")
+
+
+@scenario("tutorial-records", "the tutorial's cluster is launched, and gets records", profile="orders", options=settings("delivery=[launch-template]"))
+def launch(lab: Lab) -> ConnectedWorkstation:
+    user = tutorial.launch(lab, ConnectedWorkstation(lab))
+    user.records += user.client.acknowledged(user.client.produce("payments", 300, keys=30), 300)[0]
+    return user
+
+
+@scenario("tutorial-election", "the last in-sync replica loses its volume; its next instance waits, and starts after `elect-leaders`", after="tutorial-records")
+def elect(lab: Lab, user: ConnectedWorkstation) -> None:
+    *others, last = nodes(lab)
+    crash_brokers([*others, last])
+    start_brokers(others)
+    last.shut_down = last.kill
+    steps = "".join(manual.block("docs/by-hand.md", name) for name in ("untag-volume", "blank-volume", "terminate-broken"))
+    user.shell(f". output/orders/variables.sh; select_broker 3\n{steps}")
+    with user.followed():
+        checks.wait_until(lambda: last not in lab.machines and len(lab.machines) == 3 and lab.machines[-1].is_on, 300, "the next instance")
+        new = lab.machines[-1]
+        new.wait_for_console(f"{HELD}.*elect-leaders|{HAS_STARTED}")
+        expect_match(checks.problems(new), f"^{HELD}", "the status")
+        user.on_node(new, manual.block("docs/recover.md", "elect-leaders"))
+        expect_recovery(lab, user)
+
+
+@scenario("tutorial-restore", "`restore` completes when the node that led all partitions is late", after="tutorial-records")
+def restore(lab: Lab, user: ConnectedWorkstation) -> None:
+    old = nodes(lab)
+    crash_brokers(old[:2])
+    for machine in old:
+        user.back_up(machine)
+        machine.shut_down = machine.kill
+    start_brokers(old[:2])
+    user.client.create_topic("newer", 1, 3)
+    user.is_last_node_late = lambda: sum(one not in old and one.is_on and "kafka-node: alarms" in one.console() for one in lab.machines) < 2
+    with user.followed():
+        printed = user.shell(manual.block("docs/recover.md", "restore").replace("2026-12-21", time.strftime("%F", time.gmtime())), typed="y\n")
+        user.is_last_node_late = lambda: False
+        expect_match(printed, "^Restored the cluster", "the restore")
+        expect_match(nodes(lab)[2].console(), "step start failed: this broker has a copy", "the late node's console")
+        expect_recovery(lab, user)
+    expect("newer" in lab.machines[0].out("kafka-node tool kafka-topics --list"), False, "whether a topic from after the backup exists")
