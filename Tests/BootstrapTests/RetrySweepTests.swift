@@ -4,7 +4,7 @@ import Testing
 
 /// Every boot step must accept whatever any step can leave behind, because the runner repeats them from the first.
 ///
-/// The node's code comes from the executable. With `SAMPLE`, a quarter of the commands within `start` and `keys` fail.
+/// The node's code comes from the executable. With `SAMPLE`, a quarter of the commands fail.
 @Suite(.waiting, .needsMachine)
 struct RetrySweepTests {
   enum Continuation { case retry, reboot, newInstance }
@@ -61,41 +61,45 @@ struct RetrySweepTests {
     let uuid = shell("blkid -p -s UUID -o value \(disk)").output.trimmingCharacters(in: .newlines)
 
     for fault in faults {
-      try machine.replaceRoot()
+      try machine.replaceRoot(keeping: ["seen"])
       // Sampling an unused disk takes longer than all later steps.
       let isAfterFormat = machine.stepNames.drop { $0 != "mount" }.contains(fault.step)
       let format = isAfterFormat ? Machine.makeOurs : ":"
       try #require(shell("disk=\(disk) uuid=\(uuid); blkdiscard -f $disk && \(format)").status == 0)
       let state = try state(of: machine, after: fault, continuation)
       let (found, wanted) = (Set(state.split(separator: "\n")), Set(expected.output.split(separator: "\n")))
-      if found == wanted { continue }
+      if found == wanted || found == ["known state"] { continue }
       let (extra, missing) = (found.subtracting(wanted).sorted(), wanted.subtracting(found).sorted())
       Issue.record("after `\(fault.cause)`, the node has \(extra.prefix(5)), and lacks \(missing.prefix(5))")
     }
-    print("\(node), \(continuation): \(faults.count) faults")
+    let states = try machine.run("cat /seen").output.split(separator: "\n").count
+    print("\(node), \(continuation): \(faults.count) faults left \(states) different states")
   }
 
   /// The last command of each step, each place where `start` or `keys` runs one, and the two ordinary delays.
   private func faults(in steps: [String], commands: String) throws -> [Fault] {
-    var faults: [Fault] = [("start", "touch /run/late"), ("start", "touch /run/registry-down")]
+    var faults: [Fault] = []
     for step in steps {
       let calls = commands.split(separator: "\n").filter { $0.hasPrefix("\(step) ") }
       let last = try #require(calls.last, "the step \(step) has not run")
       faults.append((step, "export FAULT='\(calls.count { $0 == last }) \(last)'"))
       guard step == "start" || step == "keys" else { continue }
-      for (index, call) in Set(calls).sorted().enumerated() where (Self.sample ?? index) % 4 == index % 4 {
-        faults.append((step, "export FAULT='1 \(call)'"))
-      }
+      faults += Set(calls).sorted().map { (step, "export FAULT='1 \($0)'") }
     }
-    return faults
+    let sampled = faults.indices.filter { (Self.sample ?? $0) % 4 == $0 % 4 }.map { faults[$0] }
+    return [("start", "touch /run/late"), ("start", "touch /run/registry-down")] + sampled
   }
 
   private func state(of machine: Machine, after fault: Fault, _ continuation: Continuation) throws -> String {
     let check = "grep -q 'step \(fault.step) failed' /log || echo 'no failure'"
     if continuation == .retry { return try machine.run("\(fault.cause); \(Self.finish); \(check)").output }
-    let first = try machine.run("\(fault.cause); kafka-node boot &> /log; \(check)").output
-    if continuation == .newInstance { try machine.replaceRoot(keeping: ["calls", "given", "topics", "violations"]) }
-    return try first + machine.run("mkdir /run/retried; \(Self.instance) power_on &> /log; \(Self.finish)").output
+    let first = try machine.run("\(fault.cause); kafka-node boot &> /log; \(check); \(Self.instance) is_new_state")
+      .output
+    if !first.isEmpty { return first }
+    if continuation == .newInstance {
+      try machine.replaceRoot(keeping: ["calls", "given", "seen", "topics", "violations"])
+    }
+    return try machine.run("mkdir /run/retried; \(Self.instance) power_on &> /log; \(Self.finish)").output
   }
 
   /// Broker 1 of a new cluster.
@@ -120,11 +124,7 @@ struct RetrySweepTests {
     for file in try FileManager.default.contentsOfDirectory(atPath: "\(tests)/Sweep") {
       try machine.write(String(contentsOfFile: "\(tests)/Sweep/\(file)", encoding: .utf8), to: "/sweep/\(file)")
     }
-    // The fault ends during the runner's first pause. A second pause ends the runner.
-    try machine.replace(
-      "sleep",
-      by: "(($1 < 30)) || { mkdir /run/retried 2> /dev/null && rm -f /run/{late,registry-down}; }"
-    )
+    try machine.replace("sleep", by: "(($1 < 30)) || \(Self.instance) pause")
     try machine.replace("kafka-dump-log", by: #"echo FEATURE_LEVEL_RECORD; printf '{"controllerId":%s,\n' 1 2 3"#)
     try machine.replace("zookeeper-shell", by: #"tee -a /given | sed "s/^set [^ ]* //; s/^getAcl .*/'sasl,'kafka/""#)
     return machine

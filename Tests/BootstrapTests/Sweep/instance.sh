@@ -46,4 +46,15 @@ print_state() {
   find /run/*.pem users -type f -exec openssl verify -CAfile ca.pem {} +
 }
 
+# Fails if an earlier fault has left the same state, from which the node has continued already. Most faults in `keys` leave nothing.
+is_new_state() {
+  local hash
+  hash=$({ print_state || true; find /run/kafka-node /run/{docker-active,brokers} /no-compose; } 2> /dev/null | sed 's/:failed: .*//' | sort -u | sha256sum)
+  if grep -qsxF "$hash" /seen; then echo 'known state' && return 1; fi
+  echo "$hash" >> /seen
+}
+
+# The fault ends during the runner's first pause. A second pause ends the runner.
+pause() { mkdir /run/retried 2> /dev/null && rm -f /run/{late,registry-down} && is_new_state; }
+
 "$@"

@@ -22,7 +22,7 @@ check_pin() {
   fi
   echo "The unsigned CA has $(openssl x509 -noout -fingerprint -sha256 -in ca.pem)." >&2
   [ "$subcommand" = certificates ] ||
-    fail "$AUTHORITY_PARAMETER holds a new CA that the current CA did not sign." \
+    fail "$AUTHORITY_PARAMETER holds a new CA that the current CA did not sign. Restore its previous version." \
       "Only if you replaced the CA or restored an old snapshot, run on this node: sudo kafka-node certificates"
 }
 

@@ -16,8 +16,8 @@ step_keys() {
   fi
 }
 
-# The directories hold records and password hashes. Not even root may change one that lock_if_blank has made immutable, so
-# wait_if_blank calls this again.
+# The directories hold records and password hashes. `-w` is false for one that is missing, or that lock_if_blank has made
+# immutable. wait_if_blank calls this again after the unlock.
 restrict_directories() {
   local name
   for name in "$MOUNT"/{kafka-data,controller-data,zk-data,zk-txn-logs}; do
@@ -27,7 +27,7 @@ restrict_directories() {
 
 # Valid certificates are reused, so that a reboot works without network access.
 needs_certificates() {
-  [ "$purpose" != "$(cat "$KEYS/made-for" 2> /dev/null)" ] ||
+  [ ! -L "$MOUNT/.certificates" ] || [ "$purpose" != "$(cat "$KEYS/made-for" 2> /dev/null)" ] ||
     (($(awk 'END {print $2 + 0}' "$KEYS/ends") < $(date +%s))) || is_due
 }
 

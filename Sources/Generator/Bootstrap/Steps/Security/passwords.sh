@@ -40,13 +40,9 @@ step_new-passwords() {
 # its private key is used instead.
 print_secret() {
   if ! grep -q ^PASSWORD_SECRET= authority.pem; then
-    print_key
+    sed -n '/^-----BEGIN .*PRIVATE KEY/,/^-----END /{p;/^-----END /q}' authority.pem
   fi
   sed -n 's/^PASSWORD_SECRET=//p' authority.pem | base64 -d
-}
-
-print_key() {
-  sed -n '/^-----BEGIN .*PRIVATE KEY/,/^-----END /{p;/^-----END /q}' authority.pem
 }
 
 # Prints a user's password, or fails.

@@ -52,11 +52,6 @@ is_due() (
   use_ca && { ! cmp -s ca.pem "$KEYS/ca.pem" || [ -z "$(find "$KEYS/made-for" -mtime -30)" ]; }
 ) 2> /dev/null
 
-# True if the monthly renewal is overdue. Allow 32 days rather than 30, because two runs of the daily timer can be 36 hours apart.
-is_overdue() {
-  [ -z "$(find "$KEYS/made-for" -mtime -32 2> /dev/null)" ]
-}
-
 # Prints the number of days until the earliest expiry among the certificates that running containers have loaded.
 days_left() {
   local service start end
@@ -80,8 +75,8 @@ check_certificates() {
   fi
   if [ -s "$KEYS/renewal-error" ]; then
     echo "certificate renewal failed: $(cat "$KEYS/renewal-error") To retry, run: sudo kafka-node renewal"
-  fi
-  if is_overdue; then
+  # Allow 32 days rather than 30, because two runs of the daily timer can be 36 hours apart.
+  elif [ -z "$(find "$KEYS/made-for" -mtime -32 2> /dev/null)" ]; then
     echo "certificate renewal is overdue. To see why, run: sudo kafka-node authority"
   fi
 }
