@@ -145,14 +145,20 @@ struct PackedUserData {
   ) -> [Rollout.NewNode] {
     let entries = nodes.map { node in
       var entry = Rendering.manifestEntry(for: node, of: nodes, by: template, in: cluster)
-      BootNeeds.add(of: node, in: cluster, beyond: carryover.originalNeeds[node.node.id] ?? [:], to: &entry)
+      BootNeeds.add(of: node, in: cluster, after: carryover.bootWords[node.node.id], to: &entry)
       return entry
     }
     let hash = AcceptedHashes.launchHash(
       of: zip(entries, nodes).map { entry, node in (entry, compose.trees[node.node.id]) }
     )
     return zip(nodes, entries).map { node, entry in
-      Rollout.NewNode(id: node.node.id, composeFile: node.composeFile, launchHash: hash, manifestEntry: entry)
+      Rollout.NewNode(
+        id: node.node.id,
+        composeFile: node.composeFile,
+        launchHash: hash,
+        manifestEntry: entry,
+        unusedNeeds: BootNeeds.unused(by: node, in: cluster)
+      )
     }
   }
 }

@@ -33,7 +33,7 @@ import YAML
       ]
     }
     let given = Mapping(old.entries + ([NodeEntry.stepsKey: .integer(steps)] as Mapping).entries)
-    return NodeChange(composeFile: (before, file), facts: (given, facts))
+    return NodeChange(composeFile: (before, file)).addingFacts(from: given, to: facts)
   }
 
   @Test func `compose file changes from a newer program wait for the next instance`() {
@@ -48,8 +48,8 @@ import YAML
     }
     let old = file("12345:12345", ["A": "1"])
     let new = file("12345:0", ["A": "1", "KAFKA_ADVERTISED_LISTENERS": .null])
-    #expect(NodeChange(composeFile: (old, new), facts: nil).action == .nothing)
-    #expect(NodeChange(composeFile: (old, file("1000:0", ["A": "1"])), facts: nil).action == .restart)
+    #expect(NodeChange(composeFile: (old, new)).action == .nothing)
+    #expect(NodeChange(composeFile: (old, file("1000:0", ["A": "1"]))).action == .restart)
   }
 
   @Test func `nodes with older boot steps get a compatible compose file, applied by a restart`() throws {

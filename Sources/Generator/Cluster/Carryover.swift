@@ -24,8 +24,30 @@ package struct Carryover: Sendable {
   package var userDataForm: UserDataForm?
   /// Whether their bundle has only the monitoring files.
   package var hasMonitoringBundle: Bool = false
-  /// By broker id and variable, the `BootNeeds` that every instance meets.
-  package var originalNeeds: [Int: [String: Set<String>]] = [:]
+  /// By broker id.
+  package var bootWords: [Int: BootWords] = [:]
+
+  /// What `BootNeeds` has read about a node.
+  package struct BootWords: Sendable {
+    /// Whether the files show all steps and the tools' listener.
+    package let hasSteps: Bool
+    /// Whether they show the registry of Compose's own image.
+    package let hasRegistries: Bool
+    package let isSecured: Bool
+    private var words: [String: Set<String>] = [:]
+
+    package init(hasSteps: Bool, hasRegistries: Bool, isSecured: Bool) {
+      self.hasSteps = hasSteps
+      self.hasRegistries = hasRegistries
+      self.isSecured = isSecured
+    }
+
+    /// The words of a variable or of a manifest key.
+    package subscript(key: String) -> Set<String> {
+      get { words[key] ?? [] }
+      set { words[key] = newValue }
+    }
+  }
 
   // MARK: Growing
 

@@ -24,10 +24,12 @@ package final class RenderedNode: Sendable {
   package let networkCount: Int
   /// The images that the node pulls.
   package let images: [String]
-  /// Whether the compose file refers to files in the git checkout.
+  /// Whether the compose file may refer to files in the git checkout.
   ///
   /// If it does, the node must clone the repository before it starts any service.
   package let needsCheckout: Bool
+  /// Whether it certainly does, because the relative path is one on the host.
+  package let readsCheckout: Bool
   /// An internal topic that the node creates before it starts the companion services, with the topic's replication factor.
   ///
   /// If the service that uses the topic created it while brokers are still starting, the topic would get too few replicas.
@@ -47,6 +49,7 @@ package final class RenderedNode: Sendable {
     brokerServices = services.filter { Service.named($0)?.isCoreService == true }
     hasOtherServices = services.count > brokerServices.count
     needsCheckout = composeFile.namesRelativeFile
+    readsCheckout = needsCheckout && composeFile.namesRelativeHostPath
     networkCount = ComposeFile.createdNetworks(in: composeFile.mapping ?? Mapping()).count
     images = entries.compactMap {
       $0.value.mapping?["image"]?.scalar?.text
@@ -64,6 +67,30 @@ package final class RenderedNode: Sendable {
 }
 
 extension YAMLNode {
+  /// Whether Compose itself resolves a path against the directory of this compose file.
+  fileprivate var namesRelativeHostPath: Bool {
+    func values(_ key: String) -> [Mapping] { (mapping?[key]?.mapping?.entries ?? []).compactMap(\.value.mapping) }
+    func items(_ node: YAMLNode?, _ key: String) -> [String] {
+      (node?.sequence ?? node.map { [$0] } ?? []).compactMap { ($0.mapping?[key] ?? $0).scalar?.text }
+    }
+    let services = values("services")
+    // Any other source is the name of a volume.
+    let mounts =
+      services.flatMap { items($0["volumes"], "source") }
+      + values("volumes").flatMap { items($0["driver_opts"], "device") }
+    var files =
+      items(mapping?["include"], "path") + (values("secrets") + values("configs")).flatMap { items($0["file"], "") }
+    for service in services {
+      files +=
+        items(service["env_file"], "path") + items(service["label_file"], "")
+        + items(service["extends"]?.mapping?["file"], "")
+      if let build = service["build"] { files.append(items(build, "context").first ?? ".") }
+    }
+    // A build context with a colon is a URL.
+    return mounts.contains { $0.bytewise.hasPrefix(".") }
+      || files.contains { !$0.bytewise.hasPrefix("/") && !$0.bytewise.contains(":") }
+  }
+
   /// Whether a compose file contains a relative path (the Compose specification, "Relative path values").
   package var namesRelativeFile: Bool {
     switch content {

@@ -27,7 +27,7 @@ extension Carryover {
     lacksHostedZone = deployment.hostedZone == nil
     quorum = deployment.quorum
     topics = deployment.topics
-    originalNeeds = BootNeeds.original(in: deployment)
+    bootWords = BootNeeds.previous(in: deployment)
     for node in deployment.nodes {
       legacyComposeSettings[node.id] = LegacyComposeFile.settings(
         in: node.composeFile,

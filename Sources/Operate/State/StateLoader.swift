@@ -72,7 +72,9 @@ package struct StateLoader {
       deployment.lineage = Lineage(manifest) { [read] in try? read($0)?.get() }
       let bundle = previousUserData.bundle
       let userData: YAMLNode? = userData(ofBroker: manifest.nodes.keys.min() ?? 0)
-      deployment.nodeCode = userData.map { Self.files(in: $0).joined() + String(decoding: bundle ?? [], as: UTF8.self) }
+      let code = userData.map { Self.files(in: $0).joined() + String(decoding: bundle ?? [], as: UTF8.self) }
+      // Without this step, the bundle is missing, or the code is that of version 0.1.
+      deployment.nodeCode = code?.bytewise.contains("step_verify") == true ? code : nil
       content = .present(deployment)
       carryover.add(deployment)
       previousUserData.add(document: userData, encodings: encodings(in: manifest, generatedFiles), manifest: manifest)

@@ -68,6 +68,7 @@ package struct ChangePlan: Sendable {
     /// The services, files and settings that change on these nodes.
     package let parts: [Part]
     var lacksDataFix: Bool = false
+    var outdatesRecentInstance: Bool = false
     let modifiesVolume: Bool
   }
 
@@ -146,7 +147,10 @@ package struct ChangePlan: Sendable {
         let action = change?.action ?? .launch
         var parts = change?.parts ?? []
         if action == .nothing && parts.isEmpty && hasNewUserData { parts = [.file(fileForLaterInstances)] }
-        if let index = groups.firstIndex(where: { $0.action == action && $0.parts == parts }) {
+        let isUndo = change?.outdatesRecentInstance == true
+        if let index = groups.firstIndex(where: {
+          $0.action == action && $0.parts == parts && $0.outdatesRecentInstance == isUndo
+        }) {
           groups[index].brokers.append(node.id)
         } else {
           groups.append(
@@ -155,6 +159,7 @@ package struct ChangePlan: Sendable {
               action: action,
               parts: parts,
               lacksDataFix: change?.lacksDataFix == true,
+              outdatesRecentInstance: isUndo,
               modifiesVolume: order.modifiesVolumes
             )
           )
@@ -184,6 +189,8 @@ extension ChangePlan.Group {
     case .nothing where parts.isEmpty: "nothing to do; nothing on the running instance changes"
     case .nothing: "nothing to do now; instances launched later get the new \(parts)"
     case .users: "the change to \(parts) needs no restart, but must be applied"
+    case .restart where outdatesRecentInstance:
+      "the change to \(parts) needs a restart. It undoes an earlier change, so an instance that was launched since then must be replaced"
     case .restart: "the change to \(parts) needs a restart"
     case .replacement: "the change to \(parts) needs a new instance"
     }

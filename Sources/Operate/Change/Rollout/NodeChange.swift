@@ -21,20 +21,45 @@ package struct NodeChange: Hashable, Sendable {
   private var chosen: [ChangePlan.Part] = []
   private var waiting: [ChangePlan.Part] = []
   /// Whether the node's containers predate the restrictions of kafka-cloud-init 0.3, and keep running without them.
-  private(set) var lacksRestrictions = false
+  var lacksRestrictions: Bool { addsRestrictions && action != .replacement }
+  private let addsRestrictions: Bool
+  /// Whether the change undoes an earlier one, so that a restart is not enough for an instance that was launched in between.
+  private(set) var outdatesRecentInstance: Bool = false
   /// Whether the node keeps running without a `NodeFix`.
   var lacksDataFix: Bool = false
 
-  /// Compares a node's previous and new configuration.
-  /// - Parameters:
-  ///   - composeFile: the node's previous and new compose files.
-  ///   - facts: its previous and new entries in the render manifest; nil if the previous entry is unknown.
-  package init(composeFile: (old: YAMLNode, new: YAMLNode), facts: (old: Mapping, new: Mapping)?) {
+  /// Compares a node's previous and new compose files.
+  package init(composeFile: (old: YAMLNode, new: YAMLNode)) {
+    addsRestrictions =
+      LegacyComposeFile.isRestricted(composeFile.new) && !LegacyComposeFile.isRestricted(composeFile.old)
     addComposeFile(from: composeFile.old, to: composeFile.new)
-    if let facts { addFacts(from: facts.old, to: facts.new) }
-    lacksRestrictions =
-      action != .replacement && LegacyComposeFile.isRestricted(composeFile.new)
-      && !LegacyComposeFile.isRestricted(composeFile.old)
+  }
+
+  /// Adds the differences between an earlier and the new entry of the node in the render manifest.
+  package func addingFacts(from old: Mapping, to new: Mapping, unusedNeeds: Set<String> = []) -> NodeChange {
+    var change = self
+    change.addFacts(from: old, to: new, unusedNeeds: unusedNeeds)
+    return change
+  }
+
+  /// The previous entry, with the new values of the variables that only an edit of the compose file makes necessary.
+  func excusing(_ old: Mapping, of new: Mapping) -> Mapping {
+    if action != .nothing { return old }
+    var entry = old
+    for key in Self.serviceKeys { entry[key] = new[key] }
+    return entry
+  }
+
+  private static let serviceKeys: [String] = NodeVariable.replacements.filter { $0.value == .ifServiceAdded }.map {
+    "node.env.\($0.key)"
+  }
+
+  /// What to tell the user, given the needs of each instance that may run, oldest first.
+  static func summary(of changes: [NodeChange]) -> NodeChange? {
+    guard let replacement = changes.last(where: { $0.action == .replacement }) else { return changes.last }
+    guard var oldest = changes.first, oldest.action == .restart else { return replacement }
+    oldest.outdatesRecentInstance = true
+    return oldest
   }
 
   /// The actions from least to most disruptive; each action also applies the changes of the actions before it.
@@ -47,20 +72,16 @@ package struct NodeChange: Hashable, Sendable {
 
   mutating func addNewZone() { add(.replacement, .zone) }
 
-  /// Whether this part of the node is out of date.
-  func needsNew(_ kind: AcceptedHashes.Kind) -> Bool {
-    switch kind {
-    case .launch: action == .replacement
-    case .composeFile:
-      chosen.contains { part in
-        switch part {
-        case .service, .file("docker-compose.yml"): true
-        default: false
-        }
+  var needsNewComposeFile: Bool {
+    chosen.contains { part in
+      switch part {
+      case .service, .file("docker-compose.yml"): true
+      default: false
       }
-    case .acls: chosen.contains(.file(Security.aclsPath))
     }
   }
+
+  var needsNewACLs: Bool { chosen.contains(.file(Security.aclsPath)) }
 
   // MARK: The compose file
 
@@ -96,15 +117,15 @@ package struct NodeChange: Hashable, Sendable {
 
   /// Whether changing this render manifest entry requires a new instance.
   static func requiresNewInstance(_ key: String) -> Bool {
-    [BootNeeds.prefix, "node.env.", "launch_template.", "user_data.", "write_files."].contains {
-      key.bytewise.hasPrefix($0)
-    }
+    [BootNeeds.addedPrefix, BootNeeds.droppedPrefix, "node.env.", "launch_template.", "user_data.", "write_files."]
+      .contains {
+        key.bytewise.hasPrefix($0)
+      }
       && key != "write_files.\(Security.aclsPath)" || key == NodeEntry.stepsKey
   }
 
-  private mutating func addFacts(from old: Mapping, to new: Mapping) {
+  private mutating func addFacts(from old: Mapping, to new: Mapping, unusedNeeds: Set<String>) {
     var variables: [String] = []
-    let hasSameComposeFile = action == .nothing
     for key in Self.changedKeys(old, new) {
       if let name = key.removingPrefix("node.env.").map(String.init) {
         guard let value = new[key] else {
@@ -113,15 +134,11 @@ package struct NodeChange: Hashable, Sendable {
           continue
         }
         let replacement = NodeVariable.replacements[name]
-        if replacement == .ifServiceAdded && hasSameComposeFile { continue }
         if replacement != .ifItemAdded && replacement != .ifServiceAdded
           || !Self.words(value, of: name).isSubset(of: Self.words(old[key], of: name))
         {
           variables.append(name)
         }
-      } else if let name = key.removingPrefix(BootNeeds.prefix).map(String.init) {
-        let isAdded = !Self.words(new[key], of: name).isSubset(of: Self.words(old[key], of: name))
-        if isAdded && !variables.contains(name) { variables.append(name) }
       } else if let name = key.removingPrefix("launch_template.") {
         add(.replacement, .launchTemplate(String(name)))
       } else if let name = key.removingPrefix("user_data.") {
@@ -140,9 +157,10 @@ package struct NodeChange: Hashable, Sendable {
         )
       }
     }
+    variables += BootNeeds.variables(lacking: old, of: new, ignoring: unusedNeeds).filter { !variables.contains($0) }
     if !variables.isEmpty { add(.replacement, .variables(variables, file: "node.env")) }
     // A deny ACL closes a hole, so it is applied even if only this program has changed.
-    if Self.lacksDenials(old, of: new), !needsNew(.acls) { add(.users, .file(Security.aclsPath)) }
+    if Self.lacksDenials(old, of: new), !needsNewACLs { add(.users, .file(Security.aclsPath)) }
   }
 
   /// Whether a node that is up to date with the entry `old` may lack a deny ACL of the entry `new`.
@@ -161,7 +179,7 @@ package struct NodeChange: Hashable, Sendable {
   }
 
   /// The YAML keys whose values differ, in document order, with removed keys last.
-  private static func changedKeys(_ old: Mapping?, _ new: Mapping?) -> [String] {
+  static func changedKeys(_ old: Mapping?, _ new: Mapping?) -> [String] {
     let keys = (new?.entries ?? []).map(\.key) + (old?.entries ?? []).map(\.key).filter { new?[$0] == nil }
     return keys.filter { key in !(old?[key]?.isEquivalent(to: new?[key]) ?? (new?[key] == nil)) }
   }

@@ -15,12 +15,15 @@ package struct Rollout: Sendable {
     let composeFile: [UInt8]
     package let launchHash: String
     let manifestEntry: Mapping
+    /// The `BootNeeds` that a new instance meets, although this node doesn't have them.
+    let unusedNeeds: Set<String>
 
-    package init(id: Int, composeFile: [UInt8], launchHash: String, manifestEntry: Mapping) {
+    package init(id: Int, composeFile: [UInt8], launchHash: String, manifestEntry: Mapping, unusedNeeds: Set<String>) {
       self.id = id
       self.composeFile = composeFile
       self.launchHash = launchHash
       self.manifestEntry = manifestEntry
+      self.unusedNeeds = unusedNeeds
     }
   }
 
@@ -71,18 +74,26 @@ package struct Rollout: Sendable {
       if let deployment, let oldFile = oldFiles[node.id], let oldEntry = deployment.manifest.nodes[node.id],
         let newFile = composeFiles[node.id]
       {
-        var change = NodeChange(composeFile: (oldFile, newFile), facts: (oldEntry, entry))
-        if order.relocatedBrokers.contains(node.id) { change.addNewZone() }
-        change.lacksDataFix = !fixes.isEmpty && change.action != .replacement
-        changes[node.id] = change
-        // A node keeps running its current boot steps until its instance is replaced.
-        if change.action != .replacement { entry[NodeEntry.stepsKey] = oldEntry[NodeEntry.stepsKey] }
         let oldHashes = AcceptedHashes(
           given: oldEntry,
           composeFile: oldFile.location?.source.bytes ?? [],
           acls: deployment.acls
         )
-        hashes.add(oldHashes, except: change.needsNew)
+        var common = NodeChange(composeFile: (oldFile, newFile))
+        var history = LaunchHistory(entry: common.excusing(oldEntry, of: entry), accepted: oldHashes[.launch])
+        if order.relocatedBrokers.contains(node.id) { common.addNewZone() }
+        let possible = history.compare { common.addingFacts(from: $0, to: entry, unusedNeeds: node.unusedNeeds) }
+        var change = NodeChange.summary(of: possible) ?? common
+        change.lacksDataFix = !fixes.isEmpty && change.action != .replacement
+        changes[node.id] = change
+        // A node keeps running its current boot steps until its instance is replaced.
+        if change.action != .replacement { entry[NodeEntry.stepsKey] = oldEntry[NodeEntry.stepsKey] }
+        let hasNewSteps = entry[NodeEntry.stepsKey]?.isEquivalent(to: oldEntry[NodeEntry.stepsKey]) == false
+        if common.action == .replacement || hasNewSteps { history.removeAll() }
+        entry[AcceptedHashes.historyKey] = history.add(hash: node.launchHash, entry: entry)
+        hashes.accept(history.acceptedHashes, for: .launch)
+        if !change.needsNewComposeFile { hashes.accept(oldHashes[.composeFile], for: .composeFile) }
+        if !change.needsNewACLs { hashes.accept(oldHashes[.acls], for: .acls) }
       }
       for (key, value) in hashes.entries { entry[key] = value }
       acceptedHashes[node.id] = hashes

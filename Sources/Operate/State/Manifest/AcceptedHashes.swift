@@ -20,8 +20,14 @@ package struct AcceptedHashes: Sendable {
 
   /// Removes the lines that list accepted hashes from the text of a render manifest or `cluster.sh`.
   package static func removed(from record: [UInt8]) -> [UInt8] {
+    var historyEnd: String?
     let others = record.lines.filter { line in
       let text: String = String(decoding: line, as: UTF8.self)
+      if let end = historyEnd {
+        if text.bytewise.hasPrefix(end) { historyEnd = nil }
+        return false
+      }
+      if text.bytewise.hasSuffix("\"\(historyKey)\": [") { historyEnd = text.prefix(before: "\"") + "]" }
       return !text.bytewise.hasPrefix("ACCEPTED_HASHES=") && !text.bytewise.hasPrefix("EARLIER_USER_DATA=")
         && !text.bytewise.contains("\"\(prefix)") && !text.bytewise.hasPrefix("  \"\(Lineage.userDataKey)")
     }
@@ -30,6 +36,8 @@ package struct AcceptedHashes: Sendable {
 
   /// The prefix of the JSON keys that hold accepted hashes in the render manifest.
   static let prefix = "fits."
+  /// The JSON key of the settings behind earlier launch hashes.
+  package static let historyKey: String = prefix + "history"
   /// The placeholder for an instance whose user-data contains no hash.
   ///
   /// Earlier versions of this program didn't write one.
@@ -58,14 +66,10 @@ package struct AcceptedHashes: Sendable {
     }
   }
 
-  /// Adds the previous render's hashes, so that they still count as up to date.
-  ///
-  /// Leaves out the old hashes of any part that the node must update.
-  package mutating func add(_ earlier: AcceptedHashes, except isOutdated: (Kind) -> Bool) {
-    for (kind, hashes) in earlier.parts where !isOutdated(kind) {
-      let own = parts[kind] ?? []
-      parts[kind] = hashes.filter { !own.contains($0) } + own
-    }
+  /// Adds hashes of earlier renders that still count as up to date.
+  package mutating func accept(_ hashes: [String], for kind: Kind) {
+    let own = self[kind]
+    parts[kind] = hashes.filter { !own.contains($0) } + own
   }
 
   package subscript(kind: Kind) -> [String] { parts[kind] ?? [] }
