@@ -150,9 +150,12 @@ import Testing
   }
 
   @Test(arguments: [
-    ("environment: {KARAPACE_BOOTSTRAP_URI: 'broker:29092', KARAPACE_REPLICATION_FACTOR: 1}", "warning"),
+    ("environment: {KARAPACE_BOOTSTRAP_URI: 'broker:29092', KARAPACE_REPLICATION_FACTOR: 1}", "note"),
+    ("command: kafka-topics --replication-factor 1", "warning"),
+    ("command: '! kafka-topics --replication-factor=1'", "warning"),
+    ("command: kafka-topics --replication-factor $$1", ""), ("command: 'kafka-topics # --replication-factor 1'", ""),
     ("environment: {OPTS: -Dreplication.factor=1}", "note"), ("command: [topic, create, a, --replicas, '1']", "note"),
-    ("environment: {BROKERS: 'b.example.com:9092', TOPIC_REPLICATION_FACTOR: 1}", ""),
+    ("environment: {BROKERS: 'b.example.com:9092', TOPIC_REPLICATION_FACTOR: 1}", "note"),
     ("environment: {TOPIC_REPLICATION_FACTOR: -1, TOPIC_MIN_INSYNC_REPLICAS: 1, REPLICAS: 1}", ""),
     ("environment: {BROKERS: 'broker:29092', CASSANDRA_REPLICATION_FACTOR: 1}", ""),
     ("environment: {CONNECT_CONFIG_STORAGE_TOPIC: c, CONNECT_CONFIG_STORAGE_REPLICATION_FACTOR: 1}", ""),
@@ -162,18 +165,13 @@ import Testing
     #expect(try severity(of: "topic-of-one-copy", "", upstream: settings) == expected)
   }
 
-  private static let mirror = "a.bootstrap.servers=a.example:9092\nb.bootstrap.servers=broker:29092\n"
-
   @Test(arguments: [
-    (mirror + "a->b.enabled=true\nreplication.factor = 1", "warning"),
-    (mirror + "b->a.enabled=true\nreplication.factor=1", ""),
-    (mirror + "a->b.enabled=true\na.config.storage.replication.factor=1\noffset-syncs.topic.replication.factor=1", ""),
-    (mirror + "a->b.offset-syncs.topic.replication.factor=1\noffset-syncs.topic.location=target", "warning"),
+    ("b.bootstrap.servers=broker:29092\na->b.enabled=true\nreplication.factor = 1", "note"),
     (#"{"kafka": {"replicationFactor": "1"}}"#, "note"), ("[kafka]\nreplication_factor = 1 # dev", "note"),
     ("kafka:\n  replication:\n    factor: 1", "note"), ("ring: {replication_factor: 1}", ""),
     ("! replication.factor=1\n// replication.factor=1\n/*\nreplication.factor=1\n*/\na=b # replication.factor=1", ""),
   ])
-  func `one replica is found in a file, unless it is for another cluster`(file: String, expected: String) throws {
+  func `one replica in a file is a note`(file: String, expected: String) throws {
     #expect(try severity(of: "topic-of-one-copy", app("files: {/a: \(file.debugDescription)}")) == expected)
   }
 
@@ -211,8 +209,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("environment: {KAFKA_HEAP_OPTS: -Xms1g -Xmx8G}", "warning"),
-    ("command: [java, '-XX:MaxHeapSize=8192m']", "warning"),
+    ("environment: {KAFKA_HEAP_OPTS: -Xms1g -Xmx8G}", "note"),
+    ("command: [java, '-XX:MaxHeapSize=8192m']", "note"),
     ("command: java -Xmx8g -Xmx64m", ""), ("environment: {JAVA_TOOL_OPTIONS: -Xmx8g, JAVA_OPTS: -Xmx65536k}", ""),
     ("command: java -Xmx99999999999999999g", ""),
   ])
@@ -225,7 +223,7 @@ import Testing
     let profile = app(#"files: {/jvm.options: "-Xmx300m\n#-Xmx1g"}"#)
     #expect(try run(["plan"], profile).contains("app 300"))
     #expect(try !run(["compose", "--node", "1"], profile).contains("JAVA_TOOL_OPTIONS"))
-    #expect(try severity(of: "memory-limit", "", upstream: "mem_limit: 200m, command: java -Xmx300m") == "warning")
+    #expect(try severity(of: "memory-limit", "", upstream: "mem_limit: 200m, command: java -Xmx300m") == "note")
   }
 
   @Test(arguments: [

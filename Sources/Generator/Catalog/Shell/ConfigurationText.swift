@@ -19,10 +19,10 @@ package enum ConfigurationText {
 
   /// The names and values outside comments, so that `a.b=1`, `"a.b": 1` and `a.b 1` give the same two words.
   ///
-  /// MirrorMaker's `a->b.enabled` is one word.
+  /// MirrorMaker's `a->b.enabled` is one word, and so is a shell's `$1`.
   package static func words(of text: String) -> [String] {
     lines(of: text).flatMap { line in
-      line.utf8.split { !$0.isASCIILetter && !$0.isASCIIDigit && !"._->".utf8.contains($0) }.map {
+      line.utf8.split { !$0.isASCIILetter && !$0.isASCIIDigit && !"._->$".utf8.contains($0) }.map {
         String(Substring($0))
       }
     }

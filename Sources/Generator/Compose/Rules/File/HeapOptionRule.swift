@@ -7,7 +7,7 @@ import YAML
 
 /// Repeats the check of `HeapRule` with the `-Xmx` of custom and third-party services.
 ///
-/// The result is no error, because an image may ignore the variable that has the option.
+/// The result is a note, because an image may ignore the variable that has the option.
 struct HeapOptionRule: Rule {
   func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
     let (cluster, node) = (context.cluster, context.node)
@@ -24,7 +24,7 @@ struct HeapOptionRule: Rule {
     guard sum > limit, let largest = options.max(by: { $0.size.value < $1.size.value }),
       !diagnostics.all.contains(where: { $0.id == .heapsTooLarge })
     else { return }
-    diagnostics.warning(
+    diagnostics.note(
       .heapsTooLarge,
       "with the `-Xmx` of service `\(largest.service)` (\(largest.size.value) MiB), the heaps on node \(node.id) total \(sum) MiB, "
         + "but `\(node.instanceType.value)` has only \(limit) MiB available for heaps",

@@ -15,13 +15,17 @@ struct MemoryLimitRule: Rule {
     for limit in [service["mem_limit"], limits?["memory"]].compactMap(\.self) {
       let heap = context.placed == nil ? service.heapOption : context.placed?.heap(on: context.node)
       guard let heap, let bytes = limit.byteCount, bytes < Double(heap << 20) else { continue }
-      diagnostics.warning(
-        .memoryLimit,
-        "container `\(name)` has a memory limit of \(quoted(limit.scalar?.text ?? "")), "
-          + "which is less than its \(heap) MiB heap",
-        at: limit.location,
-        help: "raise or remove the limit, or lower "
-          + (context.placed == nil ? "`-Xmx`" : "`services.\(name).heap` in the profile")
+      // An image may ignore or override an `-Xmx`.
+      diagnostics.append(
+        Diagnostic(
+          context.placed == nil ? .note : .warning,
+          .memoryLimit,
+          "container `\(name)` has a memory limit of \(quoted(limit.scalar?.text ?? "")), "
+            + "which is less than its \(heap) MiB heap",
+          at: limit.location,
+          help: "raise or remove the limit, or lower "
+            + (context.placed == nil ? "`-Xmx`" : "`services.\(name).heap` in the profile")
+        )
       )
     }
   }

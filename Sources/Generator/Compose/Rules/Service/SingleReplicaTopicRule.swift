@@ -9,45 +9,67 @@ extension Diagnostic.ID { static let topicOfOneCopy: Self = .init("topic-of-one-
 
 /// Reports a service that creates topics with one replica, or with more replicas than there are brokers.
 ///
-/// An explicit replication factor of 1 overrides the broker default, so losing one broker would lose the topic.
+/// An explicit replication factor of 1 overrides the broker default, so losing one broker would lose the topic. Only the
+/// literal option in a command is certain: any other setting may be overridden, or apply to another cluster.
 struct SingleReplicaTopicRule: Rule {
   func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
     if context.isBuiltIn || context.isOnEarlierNode || !context.isEnabled { return }
-    let settings = values(of: context).flatMap(ReplicaSetting.all) + defaults(of: context)
     let brokers = context.cluster.nodes.count
+    let command = ServiceValue(
+      name: "command",
+      text: ComposeFile.resolvingDefaults(ServiceRecognition.command(of: context.result)),
+      at: (context.result.entry("command") ?? context.result.entry("entrypoint"))?.keyLocation
+    )
+    if brokers > 1 && asksForOneReplica(command.text) {
+      diagnostics.warning(
+        .topicOfOneCopy,
+        "service `\(context.name)` creates a topic with replication factor 1, but the cluster has \(brokers) brokers",
+        at: command.location ?? context.location,
+        help: "use `--replication-factor \(min(3, brokers))`"
+      )
+      return
+    }
+    let settings =
+      (variables(of: context) + [command] + context.userFiles).flatMap(ReplicaSetting.all) + defaults(of: context)
     let wrong = settings.filter { $0.count > brokers || $0.count == 1 && brokers > 1 }
-    if wrong.isEmpty { return }
-    let destination = TopicDestination(of: context)
+    if wrong.isEmpty || !isKafkaClient(context) { return }
     for setting in wrong.prefix(DiagnosticCollector.limit) {
-      let (place, source) = (destination.place(of: setting), setting.source)
-      let isFlag = source.name == "command" && setting.name == "--replication-factor"
-      if place == .elsewhere && !isFlag { continue }
-      let isCertain = place == .thisCluster || isFlag && setting.count == 1
-      let name = quoted(setting.name) + (source.name == setting.name ? "" : " in `\(source.name)`")
-      let fix = isFlag ? "use `--replication-factor \(min(3, brokers))`" : "set \(name) to \(min(3, brokers))"
-      diagnostics.append(
-        Diagnostic(
-          isCertain ? .warning : .note,
-          setting.count == 1 ? .topicOfOneCopy : .replicationFactor,
-          "service `\(context.name)` \(isCertain ? "creates" : "may create") a topic with replication factor \(setting.count)"
-            + "\(isFlag ? "" : " (\(quoted(setting.name)))"), but the cluster has \(brokers) \(brokers == 1 ? "broker" : "brokers")",
-          at: source.location ?? context.location,
-          help: fix + (isCertain ? "" : ", if the topic is in this cluster")
-        )
+      let place = setting.source.name == setting.name ? "" : " in `\(setting.source.name)`"
+      diagnostics.note(
+        setting.count == 1 ? .topicOfOneCopy : .replicationFactor,
+        "service `\(context.name)` may create a topic with replication factor \(setting.count) (\(quoted(setting.name))), "
+          + "but the cluster has \(brokers) \(brokers == 1 ? "broker" : "brokers")",
+        at: setting.source.location ?? context.location,
+        help: "set \(quoted(setting.name))\(place) to \(min(3, brokers)), if the topic is in this cluster"
       )
     }
   }
 
-  private func values(of service: EditedService) -> [ServiceValue] {
-    let command = ServiceValue(
-      name: "command",
-      text: ComposeFile.resolvingDefaults(ServiceRecognition.command(of: service.result)),
-      at: (service.result.entry("command") ?? service.result.entry("entrypoint"))?.keyLocation
-    )
-    // `ConnectWorkerRule` checks a worker's variables.
+  /// In `1>`, the digit is a file descriptor.
+  private func asksForOneReplica(_ command: String) -> Bool {
+    command.bytewise.split(separator: "\n").contains { line in
+      let parts = ShellCommand.withoutComment(line).bytewise.split(
+        separator: "--replication-factor",
+        omittingEmptySubsequences: false
+      )
+      return parts.dropFirst().contains { rest in
+        rest.utf8.drop { " =\"'".utf8.contains($0) }.prefix { $0.isASCIIDigit || $0 == UInt8(ascii: ">") }
+          .elementsEqual("1".utf8)
+      }
+    }
+  }
+
+  /// A broker of another cluster has replication factors of its own.
+  private func isKafkaClient(_ service: EditedService) -> Bool {
+    let text = (service.userValues.flatMap(\.words) + [service.image.name]).joined(separator: " ").lowercased()
+    let signs = ["kafka", "karapace", "broker", "bootstrap", "topic", "9092", "replication.factor"]
+    return signs.contains { text.bytewise.contains($0) } && !text.bytewise.contains("advertised_listeners")
+  }
+
+  /// `ConnectWorkerRule` checks a worker's variables.
+  private func variables(of service: EditedService) -> [ServiceValue] {
     let isWorker = ConnectWorker(variables: service.userVariables) != nil
-    return service.userVariables.filter { !isWorker || !$0.name.bytewise.hasPrefix("CONNECT_") } + [command]
-      + service.userFiles
+    return service.userVariables.filter { !isWorker || !$0.name.bytewise.hasPrefix("CONNECT_") }
   }
 
   /// Karapace's registry creates `_schemas` with one replica by default; its REST proxy creates no topic.
