@@ -18,18 +18,26 @@ enum Manual {
   private static let titles: [String: [String]] = [
     "Take over a hand-made broker": ["adopt", "existing", "import"],
     "Copy topics from another Kafka": ["mirrormaker", "mirror-maker", "mm2"],
+    "Secure a cluster": ["security"],
+    "Change how long records are kept": ["retention"],
+    "Restore one topic": [
+      "deleted topic", "deleted topics", "topic deleted", "deleted a topic", "lost topic", "undelete",
+    ],
   ]
 
   /// The sections that have the words, with the best first.
   static func sections(matching words: String, in page: ManualPage?) -> [ManualSection] {
-    let words: String = titles.first { page == nil && $0.value.contains(words.lowercased()) }?.key ?? words
-    let matches: [ManualQuery.Match] = ranked(pages.flatMap(\.sections).compactMap(ManualQuery(words).match))
-    guard let page else { return matches.map(\.section) }
+    let sections: [ManualSection] = pages.flatMap(\.sections)
+    let matches: [ManualQuery.Match] = ranked(sections.compactMap(ManualQuery(words).match))
+    guard let page else {
+      let named: [ManualSection] = sections.filter { titles[$0.title]?.contains(words.lowercased()) == true }
+      return named + matches.map(\.section).filter { $0.title != named.first?.title }
+    }
     let own: [ManualQuery.Match] = matches.filter { $0.section.page == page.name }
     if let best = own.first, best.place == .wholeTitle { return [best.section] }
     // The README of an earlier version can cite a section that has moved to another page.
     let candidates: [[ManualQuery.Match]] = [
-      own.filter { $0.place == .title }, matches.filter { $0.place == .wholeTitle }, own, matches,
+      own.filter { $0.place.isTitle }, matches.filter { $0.place == .wholeTitle }, own, matches,
     ]
     return (candidates.first { !$0.isEmpty } ?? []).map(\.section)
   }
@@ -39,11 +47,14 @@ enum Manual {
     let counts: [String: Int] = Dictionary(matches.map { ($0.section.page, $0.count) }, uniquingKeysWith: +)
     // Such as "ZooKeeper", which the other pages only mention in passing.
     let isAboutOldReleases: Bool = counts[old] == counts.values.max()
-    func rank(_ match: ManualQuery.Match) -> (Int, ManualQuery.Place, Int, Int) {
-      let isInTitle: Bool = match.place <= .title
+    func rank(_ match: ManualQuery.Match) -> (Int, Int, ManualQuery.Place, Int, Int) {
+      let isInTitle: Bool = match.place.isTitle
       let isLast: Bool = match.section.page == old && !(isAboutOldReleases && isInTitle)
       let isSecondary: Bool = secondaryPages.contains(match.section.page)
-      return (isLast ? 1 : 0, match.place, isSecondary ? 1 : 0, isInTitle ? match.section.title.count : -match.count)
+      return (
+        isInTitle ? 0 : 1, isLast ? 1 : 0, match.place, isSecondary ? 1 : 0,
+        isInTitle ? match.section.title.count : -match.count
+      )
     }
     return matches.sorted { rank($0) < rank($1) }
   }

@@ -26,7 +26,7 @@ enum HelpCommand {
 
   private static func seeAlso(_ others: ArraySlice<ManualSection>) -> String {
     if others.isEmpty { return "" }
-    let items: [String] = others.prefix(maxOtherMatches).map { "- `help \($0.page) \($0.anchor)`\n" }
+    let items: [String] = others.prefix(maxOtherMatches).map { "- `help \($0.page) \($0.anchor)`: \($0.title)\n" }
     let omitted: Int = others.count - items.count
     return "\n## See also\n\n\(items.joined())"
       + (omitted > 0 ? "- \(omitted) more: add a word to narrow the search\n" : "")

@@ -70,6 +70,10 @@ import Testing
     ("retention", "Change how long records are kept"), ("backups", "Back up"), ("passwords", "Change a password"),
     ("no volume is attached", "Volumes"), ("slow", "Kafka is slow"), ("migrate", "Migrate from ZooKeeper to KRaft"),
     ("troublesh", "Troubleshooting"), ("old-releases security", "Security"),
+    ("deleted topic", "Restore one topic"), ("cert", "Client certificates"), ("webui", "Open the web UI"),
+    ("ensemble", "Change the ZooKeeper ensemble"),
+    ("messagetoolarge", "`RecordTooLargeException`, `MESSAGE_TOO_LARGE`"),
+    ("Operation not permitted", "`chmod: … kafka-data: Operation not permitted`"),
     ("monitor retention", "When a disk is full"),
   ])
   func `a search prints the best section`(words: String, title: String) throws {
@@ -83,6 +87,6 @@ import Testing
   }
 
   @Test func `a search names the other matches, also in a pipe`() throws {
-    #expect(try Scratch().run(["help", "delete"]).output.contains("`help recover delete-a-cluster`"))
+    #expect(try Scratch().run(["help", "delete"]).output.contains("`help recover delete-a-cluster`: Delete a cluster"))
   }
 }

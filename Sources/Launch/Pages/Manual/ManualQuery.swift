@@ -6,12 +6,16 @@ package struct ManualQuery {
   package enum Place: Comparable {
     case wholeTitle
     case title
+    /// As the beginnings of words in the title, which may be joined, as in "userdata".
+    case abbreviatedTitle
     /// In the text, one after the other.
     case phrase
-    /// As the beginnings of words in the title.
-    case abbreviatedTitle
     /// Anywhere in the text.
     case text
+    /// Only with the code blocks.
+    case code
+
+    package var isTitle: Bool { self <= .abbreviatedTitle }
   }
 
   package struct Match {
@@ -34,7 +38,9 @@ package struct ManualQuery {
 
   package func match(_ section: ManualSection) -> Match? {
     if words.isEmpty { return nil }
-    let text: [String] = Self.words(of: Self.withoutLinkTargets(section.ownText))
+    let parts: [Substring] = section.ownText.bytewise.split(separator: "```")
+    let prose: String = stride(from: 0, to: parts.count, by: 2).map { parts[$0] }.joined()
+    let text: [String] = Self.words(of: Self.withoutLinkTargets(prose))
     let count: Int = text.indices.count { start in
       forms.indices.allSatisfy { Self.has(forms[$0], in: text, at: start + $0) }
     }
@@ -43,11 +49,15 @@ package struct ManualQuery {
 
   private func place(in section: ManualSection, text: [String], hasPhrase: Bool) -> Place? {
     let title: [String] = Self.words(of: section.title)
-    if section.anchor == anchor { return .wholeTitle }
+    let wanted: [Substring] = anchor.bytewise.split(separator: "-")
+    if title.joined() == wanted.joined() { return .wholeTitle }
     if hasAllWords(title) { return .title }
+    // Without the article, because "acl" doesn't abbreviate "a cluster".
+    let endings: [String] = title.indices.map { title[$0] == "a" ? "a" : title[$0...].joined() }
+    if wanted.allSatisfy({ word in endings.contains { $0.bytewise.hasPrefix(word) } }) { return .abbreviatedTitle }
     if hasPhrase { return .phrase }
-    if words.allSatisfy({ word in title.contains { $0.bytewise.hasPrefix(word) } }) { return .abbreviatedTitle }
-    return hasAllWords(text) ? .text : nil
+    if hasAllWords(text) { return .text }
+    return hasAllWords(Self.words(of: Self.withoutLinkTargets(section.ownText))) ? .code : nil
   }
 
   private func hasAllWords(_ text: [String]) -> Bool {
