@@ -38,7 +38,16 @@ import Testing
     snapshot denied: new own
     snapshot failing: cluster.sh: InternalError
     volumes instances other-hosts: launched unknown
-    no-id launched-in volumes instances other-hosts: launched own
+    no-id launched-in volumes instances other-hosts: launched disputed
+    launched-in volumes instances other-hosts: launched own
+    no-id launched-in recorded-network volumes instances other-vpc other-group: launched disputed
+    no-id launched-in interrupted recorded-network volumes instances other-vpc other-group: launched disputed
+    no-id launched-in recorded-network volumes instances other-vpc: launched own
+    no-id launched-in recorded-network volumes instances other-group: launched own
+    no-id launched-in volumes instances other-vpc other-group: launched own
+    prepared-in complete two-recorded volumes partial snapshot: doubtful own
+    prepared-in two-recorded volumes partial snapshot: doubtful own 3
+    prepared-in complete recorded-volumes volumes partial snapshot: doubtful own 3
     no-id volumes instances: launched similar
     no-id volumes launch-tag: launched similar
     no-id volumes launch-tag shipped: launched unknown

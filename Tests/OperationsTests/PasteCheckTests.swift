@@ -88,4 +88,32 @@ import Testing
     )
     #expect(lines == ["Error: the data volume", "Error: i", "lacks the security group"])
   }
+
+  @Test func `the role, the hop limit, the group's version and its distribution are checked on what runs`() throws {
+    let lines = try linesInNewAccount(
+      """
+      touch lab/no-claim; draw_three draw_group; cluster prepare
+      sed -i '/^| Instance profile/d; /^| Availability Zone distribution/d; s/hop limit 1/hop limit 2/' output/orders/README.md
+      console output/orders < log
+      update() { aws autoscaling update-auto-scaling-group --auto-scaling-group-name orders-brokers "$@"; }
+      update --launch-template 'LaunchTemplateName=orders-brokers,Version=$Default'
+      edit_template orders-brokers '.IamInstanceProfile.Name = "kafka-orders" | .MetadataOptions.HttpPutResponseHopLimit = 1'
+      refused 'hop limit (to|above)|version Latest|Balanced only|no IAM role' cluster prepare | LC_ALL=C sort | uniq -c | xargs
+      follow 'ec2 associate'; cluster prepare; follow 'ec2 modify-instance-metadata'
+      update --launch-template 'LaunchTemplateName=orders-brokers,Version=$Latest' --availability-zone-distribution CapacityDistributionStrategy=balanced-only
+      cluster prepare; said '^(Warning|Error|Prepared)'
+      """
+    )
+    #expect(lines == ["1 Balanced only 3 hop limit above 1 hop limit to 3 no IAM role 1 version Latest", "Prepared"])
+  }
+
+  @Test func `a missing role is only a warning if the instance boots without it`() throws {
+    let lines = try linesInNewAccount(
+      """
+      draw; administrator prepare; sed -i '/^| Instance profile/d' output/orders/README.md; console output/orders < log
+      draw --set alarms.email=ops@example.com; administrator prepare; said '^Warning: .* no IAM role' | wc -l
+      """
+    )
+    #expect(lines == ["1"])
+  }
 }

@@ -115,12 +115,13 @@ import Testing
     let outcome = try run(
       """
       . '\(Self.commands)/Checks/health.sh'; . '\(Self.commands)/Stages/voters.sh'
-      VOTERS='1 2' STAGE_REPAIR=repair_voters CALM=0 blank_brokers='' remaining_volumes='' next_report=999
+      VOTERS='1 2' STAGE_REPAIR=repair_voters CALM=0 next_report=999
       update_dns() { :; }; instances() { echo i-1; }; nodes() { echo 1 2; }; node() { echo host; }
       is_stage() { [ "$1" = \(progress) ]; }
       call_node() { [[ $2 != check_voters || -e joined ]] || echo 'the controller of broker 2 is not a voter, so'; }
       run_stage_step() { echo "$1 $2" | tee joined; }
-      is_healthy '' '' || is_healthy '' ''
+      is_healthy '' || [ ! -e joined ]
+      check_and_repair is_healthy '' repair_voters || is_healthy ''
       """
     )
     #expect(outcome.status == 0)

@@ -21,6 +21,9 @@ if has copied-history; then printf 'resource other volume vol-%s\n' 1 2 3 >> pre
 if has prepared-second; then echo 'resource shop history found' >> prepared-in; fi
 if has remnant; then echo 'resource shop remnant snap-1' >> prepared-in; fi
 if has launched-in; then either interrupted '1 us-east-1' 'up 1 2 3' > launched-in; fi
+if has recorded-network; then printf 'resource shop %s\n' 'vpc vpc-1' 'security-group sg-1' >> launched-in; fi
+if has two-recorded; then printf 'resource shop volume vol-%s\n' 1 2 >> prepared-in; fi
+if has complete; then echo 'resource shop history complete' >> prepared-in; fi
 
 aws() {
   local broker
@@ -35,7 +38,7 @@ aws() {
     *describe-instances*instance-state-name*)
       for broker in $present; do
         answer instances "$broker i-$broker running 10.0.0.$broker m5.large None us-east-1a $OWN_IDS 2026-01-03 ami-1 subnet-1 \
-          $(either other-vpc vpc-2 vpc-1) vol-$broker None sg-1"
+          $(either other-vpc vpc-2 vpc-1) vol-$broker None $(either other-group sg-2 sg-1)"
       done ;;
     *describe-instances*) answer terminated 2026-01-03 && answer terminated-earlier 2026-01-01 ;;
     *describe-instance-attribute*)

@@ -1391,6 +1391,7 @@ now() { date -u +%Y-%m-%dT%H:%M:%S; }
 #                prepared  resources exist, but nothing suggests that an instance has run
 #                new       neither the history nor AWS has anything of this cluster
 # ownership      own       the cluster's ID or the history proves it, or there is no data volume and no instance
+#                disputed  there is no ID, and the instances contradict the history of a launch from this directory
 #                found     there is no data volume, instance or ID, but another directory has prepared this name in this VPC first
 #                pasted    this directory has prepared the cluster, and the instances have its user-data or its security group
 #                similar   the instances or volumes have this directory's user-data or host names
@@ -1517,6 +1518,7 @@ has_security_group() {
 classify_ownership() {
   if has_deployed_from_here; then
     ownership=own
+    if [ -z "$CLUSTER_ID" ] && { runs_in_other_network || has_other_hosts; }; then ownership=disputed; fi
   elif [ -z "$DATA_VOLUMES$RESTORE_VOLUMES$INSTANCES" ]; then
     if was_prepared_elsewhere; then ownership=found; else ownership=own; fi
   elif has_other_hosts; then
@@ -1544,6 +1546,11 @@ has_prepared_volumes() {
 
 has_prepared_security_group() { [ "$(instances security_groups | tr , '\n' | select_rows id all "id=$(recorded security-group)")" ]; }
 runs_outside_prepared_vpc() { [[ $INSTANCES && $(recorded vpc) && -z $(instances id "vpc=${VPC:-$(recorded vpc)}") ]]; }
+
+# A restore changes the volumes, but never the network. The history of version 0.10 has neither the VPC nor the security group.
+runs_in_other_network() {
+  [[ $(instances id vpc!=None) && $(recorded 'vpc security-group') && -z $(instances id "vpc=$(recorded vpc)") ]] && ! has_prepared_security_group
+}
 
 # Everybody who tries a shipped profile has the same host names.
 is_similar() { runs_own_user_data || { [ -z "$SHIPPED_NAME" ] && has_own_hosts; }; }
@@ -1579,9 +1586,19 @@ has_own_hosts() {
 # Whether the running cluster has none of the profile's host names, as when a copy has kept both the name and the ID.
 has_other_hosts() {
   local data
-  [ "$INSTANCES" ] || return
-  data=$(user_data "$(instances id | first)" | decode_files) || exit
+  # Brokers that advertise their addresses have no host names in their user-data.
+  [ "$INSTANCES" ] && decode_files < "$(nodes directory | first)/user-data.yaml" | mentions_any "$(nodes host)" || return
+  data=$(or_skip 'the host names' user_data "$(instances id | first)" | decode_files) || exit
   is_own_user_data <<< "$data" && ! mentions_any "$(nodes host)" <<< "$data" && ! runs_own_user_data
+}
+
+# Reads user-data from standard input. Other teams' scripts can set a variable CLUSTER too.
+is_own_user_data() {
+  LC_ALL=C awk -v header="^# kafka-cloud-init: .*broker.* of (cluster )?${CLUSTER}[,;] " -v setting="^ *CLUSTER='?$CLUSTER'?$" '
+    $0 ~ header { has_name = has_marker = 1 }
+    $0 ~ setting { has_name = 1 }
+    index($0, "/etc/kafka-node/") { has_marker = 1 }
+    END { exit !(has_name && has_marker) }'
 }
 
 # mentions_any HOSTS: searches standard input.
@@ -1589,15 +1606,33 @@ mentions_any() { tr -cs 'A-Za-z0-9.-' '\n' | grep -xF -e "$1" > /dev/null; }
 
 # AWS forgets the evidence, so the history keeps the result.
 remember_classification() {
-  local volume
+  local volume brokers
+  # Another cluster's instances say nothing about this one.
+  if [ "$ownership" = disputed ]; then return; fi
   if [ -z "$CLUSTER_ID" ] && ! has_history && ! is_launched && ! is_new_cluster; then record_resource history found; fi
   case $cluster_state in
     launched) has_recorded_launch || remember_launch ;;
-    doubtful) remember "maybe-up $BROKERS" ;;
+    doubtful)
+      brokers=$(or_skip snapshots brokers_that_had_volumes) || exit
+      remember "maybe-up ${brokers:-$BROKERS}" ;;
     prepared) if [ "$ownership" = own ]; then for volume in $(volumes id); do record_resource volume "$volume"; done; fi ;;
     new) record_resource history complete ;;
   esac
 }
+
+# Prints nothing unless a complete history, with the volumes and their snapshots, tells them from brokers that a draft has added since.
+brokers_that_had_volumes() {
+  if ! has_complete_history || [[ -z $(recorded volume) || $(stray_volumes) ]]; then return; fi
+  load_snapshots
+  [ "$(recorded volume "id!=$(volumes id) $(snapshots volume)")" ] ||
+    nodes broker "broker=$(volumes broker) $(snapshots broker "volume=$(recorded volume)")" | xargs
+}
+
+# Whether the cluster is exactly what this directory has prepared, and nothing proves that it has run.
+is_as_prepared() { ! is_launched && has_complete_history && [[ $DATA_VOLUMES && $(volumes id | sort) = "$(recorded volume | sort)" ]]; }
+
+# Whether at most snapshots are left of the cluster.
+is_without_data() { [ -z "$INSTANCES$DATA_VOLUMES$RESTORE_VOLUMES$(stray_volumes)" ] && ! has_untagged_volume; }
 
 remember_launch() {
   if has_launch_tag || [ "$RESTORE_VOLUMES" ] || { [ "$CLAIMS" ] && ! has_deployed_from_here; }; then
@@ -1615,6 +1650,7 @@ may_have_had_ca() {
   tags=$(volumes requires)
   may_have_run && [[ $tags != *security:off* ]] || return
   if history_has authority; then return; fi
+  if is_as_prepared && [ -z "$(recorded parameter)" ]; then return 1; fi
   if [[ -z $1 && $(instances id state=running) ]]; then
     # A stack or module sets the tag of the first stage before the CA exists.
     [[ $tags =~ security:(on|plaintext-clients) ]] && ! is_first_deployment
@@ -1702,6 +1738,14 @@ is_own_address() {
   [ -z "$users" ]
 }
 
+# other_users_of SECURITY_GROUP: prints what keeps EC2 from deleting it once the brokers are gone (EC2 API reference, DeleteSecurityGroup).
+other_users_of() {
+  aws ec2 describe-instances --filters "Name=instance.group-id,Values=$1" Name=instance-state-name,Values=pending,running,stopping,stopped \
+    --query 'Reservations[].Instances[].[InstanceId]' | select_rows id all "id!=$(instances id) $TERMINATING" || exit
+  aws ec2 describe-network-interfaces --filters "Name=group-id,Values=$1" --query 'NetworkInterfaces[?RequesterManaged].[NetworkInterfaceId]' || exit
+  aws ec2 describe-security-groups --filters "Name=ip-permission.group-id,Values=$1" --query "SecurityGroups[?GroupId != '$1'].[GroupId]"
+}
+
 is_own_key() {
   local description
   description=$(describe_key "$1" Description) || exit
@@ -1719,19 +1763,19 @@ is_own_key() {
 #   id          whether it adds a new cluster_id to the cluster's resources
 #   draft       whether a cluster that has not run stays a draft
 COMMAND_NEEDS='
-launch     own,found         pasted,similar         no   no   checked  added  ended
-roll       own,found         pasted,similar         no   no   checked  added  ended
-prepare    own,found,pasted  similar,unused         no   no   checked  -      kept
-authority  own,found         pasted,similar,unused  no   no   checked  -      ended
-move       own,found         pasted,similar         no   no   checked  -      ended
-relocate   own,found         pasted,similar         no   no   checked  -      ended
-renew      own,found         pasted,similar         no   no   checked  -      ended
-replace    own,found         pasted,similar         no   no   checked  -      ended
-topics     own,found         pasted,similar         no   no   checked  -      ended
-start      own,found         pasted,similar         yes  no   -        -      ended
-stop       own,found         pasted,similar         yes  no   -        -      ended
-restore    own,found         -                      no   yes  -        -      ended
-delete     own               -                      yes  yes  -        -      kept'
+launch     own,found,disputed         pasted,similar         no   no   checked  added  ended
+roll       own,found,disputed         pasted,similar         no   no   checked  added  ended
+prepare    own,found,pasted,disputed  similar,unused         no   no   checked  -      kept
+authority  own,found,disputed         pasted,similar,unused  no   no   checked  -      ended
+move       own,found,disputed         pasted,similar         no   no   checked  -      ended
+relocate   own,found,disputed         pasted,similar         no   no   checked  -      ended
+renew      own,found,disputed         pasted,similar         no   no   checked  -      ended
+replace    own,found,disputed         pasted,similar         no   no   checked  -      ended
+topics     own,found,disputed         pasted,similar         no   no   checked  -      ended
+start      own,found,disputed         pasted,similar         yes  no   -        -      ended
+stop       own,found,disputed         pasted,similar         yes  no   -        -      ended
+restore    own,found                  -                      no   yes  -        -      ended
+delete     own                        -                      yes  yes  -        -      kept'
 
 # command_has COLUMN=VALUE
 command_has() {
@@ -1754,6 +1798,7 @@ load_cluster() {
 
 confirm_ownership() {
   local lines="$ACCOUNT $REGION\\n"
+  if [ "$ownership" = disputed ]; then question_history && return; fi
   if may_have_run; then lines+="up $BROKERS\\n"; fi
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
   if has_volumes_or_instances; then log "It has $({ instances id && volumes id; } | xargs). Once you confirm it, this directory can also delete them."; fi
@@ -1767,6 +1812,14 @@ confirm_ownership() {
   elif has_option --yes || ! command_has "unattended=$ownership"; then
     fail "cannot verify that the cluster is yours. If it is, run: printf '$lines' > ${self%/*}/launched-in"
   fi
+}
+
+question_history() {
+  local network
+  network=$(recorded 'vpc security-group' | xargs)
+  plan_step "This may be ANOTHER TEAM'S cluster named $CLUSTER. Its instances $(instances id | xargs) in $(instances vpc | sort -u | xargs) have other" \
+    "host names or another network than this directory has launched: $(nodes host | xargs)${network:+, with $network}."
+  plan_question "Is it your cluster?" none
 }
 
 # refuse_unrelated KIND NAME: a resource has one of the cluster's names, but not its tags. `delete` leaves it alone; other commands exit.
@@ -2308,8 +2361,10 @@ next_template() {
   group=$(instances group "broker=$1" group!=None | first)
   group=${group:-$(groups_of "$1")}
   if [ -z "$group" ]; then echo "$CLUSTER-$(node "$1" directory) \$Latest" && return; fi
-  describe_group "$group" "$GROUP_TEMPLATE.[LaunchTemplateId, Version]" | sed -n 's/None$/$Default/; /^lt-/p'
+  group_template "$group"
 }
+
+group_template() { describe_group "$1" "$GROUP_TEMPLATE.[LaunchTemplateId, Version]" | sed -n 's/None$/$Default/; /^lt-/p'; }
 
 # describe_template TEMPLATE VERSION QUERY [OPTION...]: an empty VERSION means all. Prints nothing if the launch template does not exist.
 describe_template() {
@@ -2394,7 +2449,7 @@ run_launch() {
     return
   fi
   log "Waiting for the brokers. A first boot takes several minutes."
-  wait_healthy
+  wait_healthy '' start_blank_brokers
   wait_for_users
   verify_brokers "$missing"
   make_alarms
@@ -2442,7 +2497,7 @@ lost_brokers() {
 }
 
 plan_lost_volumes() {
-  local lost
+  local lost saved
   lost=$(lost_brokers)
   if [ -z "$lost" ]; then return; fi
   blank_brokers=$lost
@@ -2464,8 +2519,13 @@ plan_lost_volumes() {
   remaining_volumes=$(volumes broker,id)
   if [ "$remaining_volumes" ]; then plan_step "Take a snapshot of each remaining data volume: $(volumes id | xargs)."; fi
   plan_step "Give broker ${lost// /, } a blank volume, and start an empty cluster."
-  plan_question "Start an empty cluster?" --blank-volumes
+  saved=$(or_skip snapshots newest_snapshots)
+  if [ "$saved" ]; then plan_step "The snapshots $saved may have its data. To use them instead, run $self restore."; fi
+  plan_question "${saved:+The snapshots $saved stay unused. }Start an empty cluster?" --blank-volumes
 }
+
+# Prints the newest snapshot of each broker.
+newest_snapshots() { load_snapshots && snapshots started,broker,id | sort -r | awk '!seen[$2]++ {print $3}' | xargs; }
 
 save_remaining_volumes() {
   local time broker volume snapshot
@@ -2511,6 +2571,7 @@ elect_without_held() {
 # A node holds back a blank broker while a partition with other replicas has no leader, and can't know that those are lost too.
 start_blank_brokers() {
   local instance output reason
+  [[ $blank_brokers = *' '* || $remaining_volumes ]] || return 0
   for instance in $(instances id state=running "broker=$blank_brokers"); do
     output=$(time_limit=$(at_most 300) call_node "$instance" start_without $blank_brokers 2>&1) || true
     if reason=$(grep -o 'broker .* may have more records' <<< "$output"); then log_once "The blank brokers wait, because $reason. Start it."; fi
@@ -2970,8 +3031,7 @@ tagging_command() {
     "Key=kafka-cluster,Value=$CLUSTER$broker_tag${CLUSTER_ID:+ Key=kafka-cluster-id,Value=$CLUSTER_ID}"
 }
 
-# These read the user-data from standard input.
-is_own_user_data() { grep -E "^# kafka-cloud-init: .*broker.* of (cluster )?${CLUSTER}[,;] |^ *CLUSTER='?$CLUSTER'?$" > /dev/null; }
+# Reads the user-data from standard input.
 user_data_broker() { LC_ALL=C sed -n 's/^# kafka-cloud-init: broker \([0-9]*\) of .*/\1/p' | first; }
 
 # ==> deployment.sh <==
@@ -3138,12 +3198,13 @@ plan_prerequisites() {
 }
 
 make_prerequisites() {
-  make_hosted_zone
   remember_vpc
+  # Placeholders have no tags, so another checkout recognizes them as its own only if the security group exists.
+  make_security_group
+  make_hosted_zone
   make_roles
   if [ -e bundle.sh ]; then record_resource bundle "$BUNDLE_PATH"; fi
   upload_bundle
-  make_security_group
   create_ca
 }
 
@@ -3359,11 +3420,19 @@ find_security_group() {
 
 # The history also has the groups in a draft's earlier VPCs. One that the profile now lists is the user's.
 plan_security_group_removal() {
-  local earlier group
+  local earlier group users
   security_group=$(find_security_group)
   earlier=$(recorded security-group "id!=$security_group ${SECURITY_GROUPS//,/ }" | paste -sd , -)
   earlier=${earlier:+$(aws ec2 describe-security-groups --filters "Name=group-id,Values=$earlier" --query 'SecurityGroups[].[GroupId]')}
-  for group in $security_group $earlier; do plan_action delete "$group" "Delete the security group $group."; done
+  for group in $security_group $earlier; do
+    users=$(or_skip 'other users of the security group' other_users_of "$group" | xargs)
+    if [ "$users" ]; then
+      plan_step "Keep the security group $group, which is also used by $users. Once it is free, run:" \
+        "aws ec2 delete-security-group --region $REGION --group-id $group"
+    else
+      plan_action delete "$group" "Delete the security group $group."
+    fi
+  done
 }
 
 remove_security_groups() {
@@ -4358,7 +4427,7 @@ remove_backup() {
 ##   Scaling group or instance. Run it again once the instances exist, to check your settings, and to add DNS records, backups and alarms.
 ##   --blank-volumes allows a blank volume for each broker whose data volume is lost.
 ##   It finishes its work, and then exits with status 1 if an instance has another broker's user-data, is in a zone or VPC in which it
-##   cannot work, or lacks its tags, its data volume's tags or its security group. Other mistakes are warnings.
+##   cannot work, or lacks its tags, its data volume's tags, its security group or a role that its boot needs. Other mistakes are warnings.
 run_prepare() {
   take_lock
   load_untagged
@@ -4509,16 +4578,34 @@ review_paste() {
   for instance in $(instances id "broker=$BROKERS None"); do review_instance "$instance" "$(instances broker "id=$instance")"; done
 }
 
+# review_template DIRECTORY: checks the version that the next instance would get.
 review_template() {
-  local template row type profile groups tag id_tag broker_tag data place broker wanted
-  local tags="TagSpecifications[?ResourceType=='instance'].Tags[] | [?Key=="
+  local broker group template latest had_warnings=$has_warnings
   broker=$(nodes broker "directory=$1" | first)
-  template=$(next_template "$broker")
-  row=${template:+$(describe_template $template "[LaunchTemplateName, LaunchTemplateData.[InstanceType, IamInstanceProfile.Name || IamInstanceProfile.Arn,
+  # An instance of a shared launch template has no broker until it has attached a volume.
+  group=$({ instances group "broker=$broker None" group!=None && untagged group "broker=$broker None" group!=None && echo "$CLUSTER-$1"; } | first)
+  template=$(or_skip 'Auto Scaling groups' group_template "$group")
+  has_warnings=''
+  review_template_version "$1" "$broker" "${template:-$CLUSTER-$1 \$Latest}"
+  if [[ $template && $template != *Latest ]]; then
+    latest=$(describe_template "${template%[[:space:]]*}" '$Latest' '[VersionNumber]')
+    if [[ $has_warnings || $(describe_template $template '[VersionNumber]') != "$latest" ]]; then
+      report_warning "the Auto Scaling group $group uses version ${template#*[[:space:]]} of its launch template, so a new version has no effect." \
+        "Edit the group, and select the version Latest."
+    fi
+  fi
+  has_warnings=${has_warnings:-$had_warnings}
+}
+
+# review_template_version DIRECTORY BROKER TEMPLATE_AND_VERSION
+review_template_version() {
+  local broker=$2 template=$3 row type profile groups tag id_tag broker_tag hop_limit data place wanted
+  local tags="TagSpecifications[?ResourceType=='instance'].Tags[] | [?Key=="
+  row=$(describe_template $template "[LaunchTemplateName, LaunchTemplateData.[InstanceType, IamInstanceProfile.Name || IamInstanceProfile.Arn,
     join(',', SecurityGroupIds || NetworkInterfaces[0].Groups || ['None']), $tags'kafka-cluster'] | [0].Value, $tags'kafka-cluster-id'] | [0].Value,
-    $tags'kafka-broker-id'] | [0].Value, UserData]]" | tr '\n' '\t')}
+    $tags'kafka-broker-id'] | [0].Value, MetadataOptions.HttpPutResponseHopLimit, UserData]]" | tr '\n' '\t')
   if [ -z "$row" ]; then return; fi
-  IFS=$'\t' read -r template type profile groups tag id_tag broker_tag data <<< "$row"
+  IFS=$'\t' read -r template type profile groups tag id_tag broker_tag hop_limit data <<< "$row"
   place="in a new version of the launch template $template,"
   [ "$(decode_user_data <<< "$data" | tr -d '\r')" = "$(< "$1/user-data.yaml")" ] ||
     report_warning "$place paste ${self%/*}/$1/$USER_DATA_FILE. It has other user-data."
@@ -4528,21 +4615,27 @@ review_template() {
     report_warning "$place add the tags of instances as in ${self%/*}/README.md, by which this script finds them."
   wanted=$(rendered_profile "$1")
   [[ -z $wanted || ${profile##*/} = "$wanted" ]] || report_warning "$place select $wanted as the instance profile."
+  # Without a value, Amazon Linux 2023 gets 2 (EC2 API reference, RegisterImage: ImdsSupport).
+  ((${hop_limit/None/2} <= $(rendered_hop_limit))) || report_warning "$place set the metadata response hop limit to $(rendered_hop_limit). $HOP_LIMIT_RISK"
   # A single instance can get its security group at launch.
   if [[ $NEEDS_OWN_GROUP$(instances id group!=None) && $(missing_security_groups "$groups") ]]; then
     report_warning "$place select $(missing_security_groups "$groups") as a security group."
   fi
 }
 
+HOP_LIMIT_RISK="With a higher one, every container can use the instance role${AUTHORITY_PARAMETER:+, and read the key of the CA}."
+rendered_hop_limit() { sed -n 's/.*"HttpPutResponseHopLimit": \([0-9]*\).*/\1/p' broker*/launch-template.json | sort -n | tail -n 1; }
+
 # missing_security_groups GROUPS
 missing_security_groups() { tr , '\n' <<< "${SECURITY_GROUPS:-${security_group:-kafka-$CLUSTER}}" | select_rows id all "id!=${1//,/ }" | xargs; }
 
 review_group() {
-  local row minimum maximum checks least most subnets suspended brokers=$BROKERS size=1 wanted place="in the Auto Scaling group $1,"
+  local row minimum maximum checks least most subnets distribution suspended brokers=$BROKERS size=1 wanted place="in the Auto Scaling group $1,"
   row=$(or_skip 'Auto Scaling groups' describe_group "$1" "[MinSize, MaxSize, HealthCheckType, InstanceMaintenancePolicy.MinHealthyPercentage,
-    InstanceMaintenancePolicy.MaxHealthyPercentage, VPCZoneIdentifier || 'None', to_string(SuspendedProcesses)]")
+    InstanceMaintenancePolicy.MaxHealthyPercentage, VPCZoneIdentifier || 'None', AvailabilityZoneDistribution.CapacityDistributionStrategy,
+    to_string(SuspendedProcesses)]")
   if [ -z "$row" ]; then return; fi
-  IFS=$'\t' read -r minimum maximum checks least most subnets suspended <<< "$row"
+  IFS=$'\t' read -r minimum maximum checks least most subnets distribution suspended <<< "$row"
   if [ "$IDENTITY" = volume ]; then size=$(nodes broker | grep -c .); else brokers="$(instances broker "group=$1") ${1#"$CLUSTER"-broker-}"; fi
   [ "$minimum $maximum" = "$size $size" ] || report_warning "$place the capacity is $minimum to $maximum. Set the minimum, desired and maximum capacity to $size."
   [[ ! $checks =~ ELB|LATTICE ]] || report_warning "$place use only EC2 health checks. A load balancer's check can terminate a broker that is starting."
@@ -4550,6 +4643,9 @@ review_group() {
   wanted=$(((size - 1) * 100 / size))
   [ "$least $most" = "$wanted 100" ] || report_warning "$place set the instance maintenance policy \"Terminate and launch\", with $wanted% to 100%" \
     "healthy. A replacement must wait for its volume, one at a time. An AWS CLI from before 2024 cannot read this setting."
+  if [[ $distribution = balanced-best-effort && $subnets = *,* ]] && has_shared_template; then
+    report_warning "$place set the Availability Zone distribution \"Balanced only\". Otherwise a replacement can start in a zone without a free volume."
+  fi
   review_subnets "$place" "$subnets" "$(nodes broker "broker=$brokers")"
 }
 
@@ -4567,8 +4663,10 @@ review_subnets() {
 
 # review_instance INSTANCE BROKER: BROKER is None until an instance of a shared launch template has attached a volume.
 review_instance() {
-  local vpc zone expected
-  review_user_data "$1" "$2"
+  local data vpc zone expected
+  data=$(or_skip user-data print_marked_user_data "$1")
+  review_user_data "$1" "$2" "$data"
+  review_role "$1" "$2" "$data"
   review_volume_tags "$1" "$2"
   read -r vpc zone <<< "$(instances vpc,zone "id=$1")"
   expected=$(node "$2" zone)
@@ -4595,9 +4693,35 @@ lacks_volume_in_zone() {
   fi
 }
 
+# review_role INSTANCE BROKER USER_DATA: neither repair needs a new instance, because the node retries its steps.
+review_role() {
+  local row profile hop_limit wanted report=report_warning
+  row=$(aws ec2 describe-instances --filters "Name=instance-id,Values=$1" Name=instance-state-name,Values=running \
+    --query 'Reservations[].Instances[].[IamInstanceProfile.Arn, MetadataOptions.HttpPutResponseHopLimit]')
+  if [ -z "$row" ]; then return; fi
+  read -r profile hop_limit <<< "$row"
+  ((${hop_limit/None/1} <= $(rendered_hop_limit))) || report_warning "$1 has a metadata hop limit above $(rendered_hop_limit). $HOP_LIMIT_RISK Run:" \
+    "aws ec2 modify-instance-metadata-options --region $REGION --instance-id $1 --http-put-response-hop-limit $(rendered_hop_limit)"
+  wanted=$(rendered_profile "$(node "${2/None/${BROKERS%% *}}" directory)")
+  if [[ -z $wanted || ${profile##*/} = "$wanted" ]]; then return; fi
+  if [ "$profile" != None ]; then
+    report_warning "$1 has the instance profile ${profile##*/}. Unless its role has the policy in iam/, select $wanted under Actions, Security, Modify IAM role."
+    return
+  fi
+  if needs_role_to_boot <<< "$3"; then report=report_error; fi
+  $report "$1 has no IAM role. As an administrator, run:" \
+    "aws ec2 associate-iam-instance-profile --region $REGION --instance-id $1 --iam-instance-profile Name=$wanted"
+}
+
+# Reads the instance's own user-data, which may be from before the profile needed a role.
+needs_role_to_boot() {
+  tr -d '\r' | decode_files |
+    grep -E "^ *(STEPS='packages (bundle|.*(claim|route53)) |AUTHORITY_PARAMETER='|(image: |COMPOSE_IMAGE=).*[.]dkr[.-]ecr)" > /dev/null
+}
+
+# review_user_data INSTANCE BROKER USER_DATA
 review_user_data() {
-  local data actual broker=${2/None/${BROKERS%% *}} others
-  data=$(or_skip user-data print_marked_user_data "$1")
+  local data=$3 actual broker=${2/None/${BROKERS%% *}} others
   if [ -z "$data" ]; then return; fi
   actual=$(user_data_broker <<< "$data")
   others=$(instances id "broker=$2" broker!=None "id!=$1" | xargs)
@@ -4932,15 +5056,23 @@ plan_dns() {
 plan_takeover() {
   local host
   host=$(host_names "broker=$1")
-  if [ "$2" = "$PLACEHOLDER_ADDRESS" ] && is_reserved_by_other "$host"; then fail "$(describe_reservation "$host")"; fi
+  if [ "$2" = "$PLACEHOLDER_ADDRESS" ] && is_reserved_by_other "$host"; then plan_reserved_name "$host"; fi
   if [[ -z $2 || $2 = "$PLACEHOLDER_ADDRESS" ]] || is_own_address "$2"; then return; fi
   plan_step "$(node "$1" host) does not point to this cluster. Clients that use that name for $2 will connect to broker $1 instead."
   plan_question "Overwrite the DNS record $(node "$1" host)?"
 }
 
+# With the user's own security groups, no tagged resource shows that another checkout of this cluster has written the placeholder.
+plan_reserved_name() {
+  if [ -z "$SECURITY_GROUPS" ] || is_zone_of_neighbor; then fail "$(describe_reservation "$1")"; fi
+  plan_step "Use $1, which another cluster, or another checkout of this one, has reserved. A copy of that checkout's prepared-in avoids the question."
+  plan_question "Were the host names reserved for this cluster?" none
+  record_resource placeholder "$1" "$dns_zone"
+}
+
 describe_reservation() {
   echo "another cluster has reserved $1 in the hosted zone $dns_zone. Change nodes.host, and render again. If no cluster needs that" \
-    "DNS record, delete it."
+    "DNS record, delete it. If another checkout of this cluster has written it, copy its file prepared-in or launched-in."
 }
 
 # is_in_blocks ADDRESS CIDR_BLOCKS
@@ -5103,50 +5235,63 @@ remove_alarms() {
 
 # ==> health.sh <==
 # Waits for a healthy cluster, and reports boot errors.
-# In SECONDS: since when is_healthy has seen no problem, and when it next reads the consoles.
+# In SECONDS: since when the cluster has had no problem, and when the consoles are read next.
 healthy_since='' next_report=0
 
-# wait_healthy [ADVICE]: waits until the cluster has been healthy for CALM seconds.
+# wait_healthy [ADVICE [REPAIR...]]: waits until the cluster has been healthy for CALM seconds. Every wait allows the stage's own repair.
 wait_healthy() {
-  wait_until --advice "${1-}" is_healthy '' ''
+  wait_until --advice "${1-}" check_and_repair is_healthy '' $STAGE_REPAIR "${@:2}"
   remember "up $BROKERS"
 }
 
-# wait_for_others BROKER ADVICE [HINT [elect_leaders]]: like wait_healthy, but ignores BROKER.
+# wait_for_others BROKER ADVICE [HINT [CONDITION]]: like wait_healthy, but ignores BROKER.
 wait_for_others() {
   if [ "$1" = "$BROKERS" ]; then return; fi
   log "Broker $1: checking that all other brokers are in sync"
-  wait_until --advice "$2" --hint "${3-}" is_healthy "$1" "${4-}"
+  wait_until --advice "$2" --hint "${3-}" check_and_repair "${4:-is_healthy}" "$1" $STAGE_REPAIR
 }
 
-is_healthy() {
-  local instance problems="no instance is running"
+# check_and_repair CONDITION IGNORED_BROKER [REPAIR...]: one round of a wait. It writes the planned DNS records of new instances. If the
+# condition is unmet, it calls each REPAIR with the problems.
+check_and_repair() {
+  local problems repair
   load_resources
   update_dns
-  for instance in $(instances id state=running "broker!=$1"); do
-    if problems=$(call_node "$instance" check_cluster "$1" "$(node "$1" host)" "$2" 2> "$scratch/error"); then break; fi
-    problems="$instance is unreachable: $(tail -n 1 "$scratch/error")"
-    [[ $problems != *AccessDenied* ]] || fail "$problems"
-  done
-  # A repair removes the old voter entry before it adds the new one, and can fail in between. Until add_voters has run, voters are
-  # expected to be missing.
-  if [[ -z $problems && $STAGE_REPAIR ]] && { is_stage voters-added || is_stage 'done'; }; then
-    problems=$(call_node "$instance" check_voters $VOTERS | cut -d , -f 1) || problems="$instance is unreachable"
-    # The quorum loses nothing with a broker that is not a voter, and the others cannot join until that broker is up.
-    if [[ $problems = *"broker $1 is not a voter"* ]]; then problems=''; fi
-  fi
-  if [ -z "$problems" ]; then
+  if "$1" "$2"; then
     healthy_since=${healthy_since:-$SECONDS}
     ((SECONDS >= healthy_since + CALM)) || return
     healthy_since='' next_report=0
     return
   fi
-  healthy_since=''
-  if [ "$STAGE_REPAIR" ]; then $STAGE_REPAIR "$problems"; fi
-  if [ "${is_restoring-}" ]; then accept_copies; fi
-  if [[ $blank_brokers = *' '* || $remaining_volumes ]]; then start_blank_brokers; fi
+  problems=$unmet_reason healthy_since=''
+  for repair in "${@:3}"; do "$repair" "$problems"; done
   if ((SECONDS >= next_report)); then report_boot_errors && next_report=$((SECONDS + 30)); fi
   unmet "$problems"
+}
+
+# is_healthy IGNORED_BROKER: changes nothing.
+is_healthy() {
+  local problems
+  problems=$(ask_another_node "$1" check_cluster "$1" "$(node "$1" host)") || exit
+  # A repair removes the old voter entry before it adds the new one, and can fail in between. Until add_voters has run, voters are
+  # expected to be missing.
+  if [[ -z $problems && $STAGE_REPAIR ]] && { is_stage voters-added || is_stage 'done'; }; then
+    problems=$(ask_another_node "$1" check_voters $VOTERS | cut -d , -f 1) || exit
+    # The quorum loses nothing with a broker that is not a voter, and the others cannot join until that broker is up.
+    if [[ $problems = *"broker $1 is not a voter"* ]]; then problems=''; fi
+  fi
+  [ -z "$problems" ] || unmet "$problems"
+}
+
+# ask_another_node IGNORED_BROKER FUNCTION ARGUMENT...: prints the problems that the first reachable node reports, or why none is reachable.
+ask_another_node() {
+  local instance problems="no instance is running"
+  for instance in $(instances id state=running "broker!=$1"); do
+    if problems=$(call_node "$instance" "${@:2}" 2> "$scratch/error"); then break; fi
+    problems="$instance is unreachable: $(tail -n 1 "$scratch/error")"
+    [[ $problems != *AccessDenied* ]] || fail "$problems"
+  done
+  echo "$problems"
 }
 
 # Prints the boot errors of new instances, once each.
@@ -5892,7 +6037,7 @@ run_replace() {
   if [ "$volume" ]; then
     warn_of_unfixed_templates "$1" "To deploy the fix first, run $self launch --no-wait."
   else
-    warn_of_unfixed_templates "$1" "This command deploys the fix, unless you maintain the template yourself."
+    warn_of_unfixed_templates "$1" "$name will deploy the fix, unless you maintain the template yourself."
   fi
   check_successors "$1"
   instance=$(instance "$1")
@@ -5994,10 +6139,17 @@ load_few_replicas() {
 }
 
 create_blank_volume() {
-  wait_for_others "$1" '' '' elect_leaders
+  wait_for_others "$1" '' '' elect_and_check
   create_volumes "$1"
   apply "$1"
   check_templates "$1"
+}
+
+# elect_and_check LOST_BROKER
+elect_and_check() {
+  local problem
+  problem=$(ask_another_node "$1" try_election "$1") || exit
+  if [ "$problem" ]; then unmet "$problem"; else is_healthy "$1"; fi
 }
 
 # replace BROKER ADVICE_BEFORE ADVICE_AFTER: the advice is for a timeout before and after the termination.
@@ -6312,7 +6464,7 @@ run_restore() {
   launch_instances "$BROKERS"
 
   log "Waiting for the brokers"
-  is_restoring=yes wait_healthy
+  wait_healthy '' accept_copies
   unfinished=''
   if [ "$SECURED" ]; then reconcile_passwords; fi
   $RESTORE_REPAIR
@@ -6351,7 +6503,7 @@ check_restore() {
   check_zones "$(restore_volumes broker,id,zone "id=$restored")"
   attached=$(restore_volumes id,instance "id=$restored" "instance!=None $(instances id) $TERMINATING" | first)
   [ -z "$attached" ] || fail "${attached% *} is attached to ${attached#* }, which is not part of this cluster. Detach it first."
-  warn_of_unfixed_templates "$BROKERS" "This command deploys the fix, unless you maintain the template yourself."
+  warn_of_unfixed_templates "$BROKERS" "$name will deploy the fix, unless you maintain the template yourself."
   check_successors "$BROKERS"
   check_not_suspended None
   check_can_terminate "$(instances id "id=$stale" "broker!=$BROKERS")"
@@ -6962,7 +7114,9 @@ run_delete() {
   verify_destroy
   if has_option --and-data; then
     delete_data
-    echo "Deleted $CLUSTER and its volumes. Before you reuse the name, move the directory $PWD away."
+    echo "Deleted $CLUSTER and its volumes."
+    [ "$NEEDS_DATA" ] || log "To launch an empty cluster with the same profile, keep this directory, and run $self launch."
+    log "To start from new files, move the directory $PWD away, and render. While snapshots remain, launch then needs --yes --blank-volumes."
     has_option --no-snapshot || log "Do not delete it or the profile: restoring the final snapshots needs both."
   elif [ "$(restore_volumes id "broker=$BROKERS" "broker!=$(volumes broker)")" ]; then
     echo "Deleted $CLUSTER. Its data volumes are kept, but launch does not use those that are set aside. To list them, run $self restore."
@@ -6971,6 +7125,7 @@ run_delete() {
     if [ "$DATA_VOLUMES" ]; then log "They are still billed${STOPPED_COST:+, at up to $STOPPED_COST USD a month}. To delete them, run: $self delete --and-data"; fi
   fi
   if kept=$(load_snapshots && snapshots id | xargs) && [ "$kept" ]; then
+    if has_option --and-data; then log "The snapshots are now the only copy of the data."; fi
     log "The cluster's snapshots are kept and still billed. $self restore lists them. To delete them, run:"
     log "  echo $kept | xargs -n 1 aws ec2 delete-snapshot --region $REGION --snapshot-id"
   fi
@@ -7388,10 +7543,10 @@ start_stage_snapshot() {
 # On a node: checks the cluster's health, and elects leaders.
 # BEGIN node functions. call_node runs them as root on a node, which an earlier version of this program may have launched.
 
-# check_cluster [BROKER HOST [elect_leaders]]: prints problems with brokers, partitions and the quorum, ignoring BROKER.
+# check_cluster [BROKER HOST]: prints problems with brokers, partitions and the quorum, ignoring BROKER.
 check_cluster() {
   local excluded=${1-}
-  "${3:-check_registered}" "$excluded" || return 0
+  check_registered "$excluded" || return 0
   # Treat the excluded broker as in sync. Where it is the only in-sync replica, also treat it as the leader.
   topics --describe | awk -F'\t' -v OFS='\t' -v id="$excluded" '
     /Partition: / && $5 ~ "[ ,]" id "(,|$)" && $6 !~ "[ ,]" id "(,|$)" { $6 = $6 ($6 ~ /[0-9]/ ? "," : "") id }
@@ -7435,6 +7590,9 @@ elect_leaders() {
   sleep 5
   have_leaders "$1" || { echo "some partitions have no leader" && return 1; }
 }
+
+# Like check_cluster, it succeeds even if it prints a problem.
+try_election() { elect_leaders "$1" || true; }
 
 broker_defaults() { tool timeout 50 kafka-configs --bootstrap-server $BOOTSTRAP --entity-type brokers --entity-default "$@"; }
 

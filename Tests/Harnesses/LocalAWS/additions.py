@@ -18,7 +18,7 @@ from moto.ec2.utils import parse_user_data
 def install() -> None:
     cloudwatch.StackAlarm = StackAlarm
     for name in ("create_auto_scaling_group", "update_auto_scaling_group"):
-        setattr(AutoScalingResponse, name, storing_maintenance_policy(getattr(AutoScalingResponse, name)))
+        setattr(AutoScalingResponse, name, storing_distribution(storing_maintenance_policy(getattr(AutoScalingResponse, name))))
     InstanceBackend.modify_instance_attribute = editing_user_data(InstanceBackend.modify_instance_attribute)
     InstanceResponse.create_replace_root_volume_task = create_replace_root_volume_task
     InstanceResponse.describe_replace_root_volume_tasks = describe_replace_root_volume_tasks
@@ -35,6 +35,17 @@ def storing_maintenance_policy(call: Callable) -> Callable:
             raise ServiceException("ValidationError", "The instance maintenance policy is invalid.")
         result = call(self)
         self.autoscaling_backend.autoscaling_groups[self._get_param("AutoScalingGroupName")].instance_maintenance_policy = dict(policy)
+        return result
+    return stored
+
+
+def storing_distribution(call: Callable) -> Callable:
+    """The default is from the Auto Scaling API reference, AvailabilityZoneDistribution."""
+    def stored(self: AutoScalingResponse) -> ActionResult:
+        result = call(self)
+        group = self.autoscaling_backend.autoscaling_groups[self._get_param("AutoScalingGroupName")]
+        current = getattr(group, "availability_zone_distribution", {"CapacityDistributionStrategy": "balanced-best-effort"})
+        group.availability_zone_distribution = dict(self._get_param("AvailabilityZoneDistribution") or current)
         return result
     return stored
 

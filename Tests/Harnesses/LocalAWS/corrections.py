@@ -18,6 +18,7 @@ def install() -> None:
     reject_removed_role()
     prefix_zone_ids()
     reject_conflicting_zone()
+    apply_role_and_metadata_options()
     balance_groups()
     obey_suspension()
     reject_existing_group()
@@ -134,6 +135,32 @@ def reject_conflicting_zone() -> None:
         return create(self, name, *rest, **more)
 
     Route53Backend.create_hosted_zone = created
+
+
+def apply_role_and_metadata_options() -> None:
+    """An instance gets these from its launch template, in the version of its group (EC2 API reference, RequestLaunchTemplateData)."""
+    from moto.autoscaling.models import FakeAutoScalingGroup
+    from moto.ec2.models.instances import InstanceBackend, MetadataOptions
+
+    run, launch = InstanceBackend.run_instances, FakeAutoScalingGroup.replace_autoscaling_group_instances
+
+    def apply(instance, data):
+        instance.metadata_options, profile = MetadataOptions(data.get("MetadataOptions")), data.get("IamInstanceProfile")
+        instance.iam_instance_profile = profile and {"Arn": profile.get("Arn") or f"arn:aws:iam::{instance.owner_id}:instance-profile/{profile.get('Name')}"}
+
+    def ran(self, *arguments, **options):
+        reservation = run(self, *arguments, **options)
+        for instance in reservation.instances if options.get("launch_template") else []:
+            apply(instance, self._get_template_from_args(options["launch_template"]).data)
+        return reservation
+
+    def launched(self, *arguments):
+        before = len(self.instance_states)
+        launch(self, *arguments)
+        for state in self.instance_states[before:] if self.ec2_launch_template else []:
+            apply(state.instance, self.ec2_launch_template.get_version(self.launch_template_version).data)
+
+    InstanceBackend.run_instances, FakeAutoScalingGroup.replace_autoscaling_group_instances = ran, launched
 
 
 def balance_groups() -> None:

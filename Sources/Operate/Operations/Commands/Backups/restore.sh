@@ -36,7 +36,7 @@ run_restore() {
   launch_instances "$BROKERS"
 
   log "Waiting for the brokers"
-  is_restoring=yes wait_healthy
+  wait_healthy '' accept_copies
   unfinished=''
   if [ "$SECURED" ]; then reconcile_passwords; fi
   $RESTORE_REPAIR
@@ -75,7 +75,7 @@ check_restore() {
   check_zones "$(restore_volumes broker,id,zone "id=$restored")"
   attached=$(restore_volumes id,instance "id=$restored" "instance!=None $(instances id) $TERMINATING" | first)
   [ -z "$attached" ] || fail "${attached% *} is attached to ${attached#* }, which is not part of this cluster. Detach it first."
-  warn_of_unfixed_templates "$BROKERS" "This command deploys the fix, unless you maintain the template yourself."
+  warn_of_unfixed_templates "$BROKERS" "$name will deploy the fix, unless you maintain the template yourself."
   check_successors "$BROKERS"
   check_not_suspended None
   check_can_terminate "$(instances id "id=$stale" "broker!=$BROKERS")"

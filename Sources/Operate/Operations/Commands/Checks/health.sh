@@ -1,48 +1,61 @@
 # Waits for a healthy cluster, and reports boot errors.
-# In SECONDS: since when is_healthy has seen no problem, and when it next reads the consoles.
+# In SECONDS: since when the cluster has had no problem, and when the consoles are read next.
 healthy_since='' next_report=0
 
-# wait_healthy [ADVICE]: waits until the cluster has been healthy for CALM seconds.
+# wait_healthy [ADVICE [REPAIR...]]: waits until the cluster has been healthy for CALM seconds. Every wait allows the stage's own repair.
 wait_healthy() {
-  wait_until --advice "${1-}" is_healthy '' ''
+  wait_until --advice "${1-}" check_and_repair is_healthy '' $STAGE_REPAIR "${@:2}"
   remember "up $BROKERS"
 }
 
-# wait_for_others BROKER ADVICE [HINT [elect_leaders]]: like wait_healthy, but ignores BROKER.
+# wait_for_others BROKER ADVICE [HINT [CONDITION]]: like wait_healthy, but ignores BROKER.
 wait_for_others() {
   if [ "$1" = "$BROKERS" ]; then return; fi
   log "Broker $1: checking that all other brokers are in sync"
-  wait_until --advice "$2" --hint "${3-}" is_healthy "$1" "${4-}"
+  wait_until --advice "$2" --hint "${3-}" check_and_repair "${4:-is_healthy}" "$1" $STAGE_REPAIR
 }
 
-is_healthy() {
-  local instance problems="no instance is running"
+# check_and_repair CONDITION IGNORED_BROKER [REPAIR...]: one round of a wait. It writes the planned DNS records of new instances. If the
+# condition is unmet, it calls each REPAIR with the problems.
+check_and_repair() {
+  local problems repair
   load_resources
   update_dns
-  for instance in $(instances id state=running "broker!=$1"); do
-    if problems=$(call_node "$instance" check_cluster "$1" "$(node "$1" host)" "$2" 2> "$scratch/error"); then break; fi
-    problems="$instance is unreachable: $(tail -n 1 "$scratch/error")"
-    [[ $problems != *AccessDenied* ]] || fail "$problems"
-  done
-  # A repair removes the old voter entry before it adds the new one, and can fail in between. Until add_voters has run, voters are
-  # expected to be missing.
-  if [[ -z $problems && $STAGE_REPAIR ]] && { is_stage voters-added || is_stage 'done'; }; then
-    problems=$(call_node "$instance" check_voters $VOTERS | cut -d , -f 1) || problems="$instance is unreachable"
-    # The quorum loses nothing with a broker that is not a voter, and the others cannot join until that broker is up.
-    if [[ $problems = *"broker $1 is not a voter"* ]]; then problems=''; fi
-  fi
-  if [ -z "$problems" ]; then
+  if "$1" "$2"; then
     healthy_since=${healthy_since:-$SECONDS}
     ((SECONDS >= healthy_since + CALM)) || return
     healthy_since='' next_report=0
     return
   fi
-  healthy_since=''
-  if [ "$STAGE_REPAIR" ]; then $STAGE_REPAIR "$problems"; fi
-  if [ "${is_restoring-}" ]; then accept_copies; fi
-  if [[ $blank_brokers = *' '* || $remaining_volumes ]]; then start_blank_brokers; fi
+  problems=$unmet_reason healthy_since=''
+  for repair in "${@:3}"; do "$repair" "$problems"; done
   if ((SECONDS >= next_report)); then report_boot_errors && next_report=$((SECONDS + 30)); fi
   unmet "$problems"
+}
+
+# is_healthy IGNORED_BROKER: changes nothing.
+is_healthy() {
+  local problems
+  problems=$(ask_another_node "$1" check_cluster "$1" "$(node "$1" host)") || exit
+  # A repair removes the old voter entry before it adds the new one, and can fail in between. Until add_voters has run, voters are
+  # expected to be missing.
+  if [[ -z $problems && $STAGE_REPAIR ]] && { is_stage voters-added || is_stage 'done'; }; then
+    problems=$(ask_another_node "$1" check_voters $VOTERS | cut -d , -f 1) || exit
+    # The quorum loses nothing with a broker that is not a voter, and the others cannot join until that broker is up.
+    if [[ $problems = *"broker $1 is not a voter"* ]]; then problems=''; fi
+  fi
+  [ -z "$problems" ] || unmet "$problems"
+}
+
+# ask_another_node IGNORED_BROKER FUNCTION ARGUMENT...: prints the problems that the first reachable node reports, or why none is reachable.
+ask_another_node() {
+  local instance problems="no instance is running"
+  for instance in $(instances id state=running "broker!=$1"); do
+    if problems=$(call_node "$instance" "${@:2}" 2> "$scratch/error"); then break; fi
+    problems="$instance is unreachable: $(tail -n 1 "$scratch/error")"
+    [[ $problems != *AccessDenied* ]] || fail "$problems"
+  done
+  echo "$problems"
 }
 
 # Prints the boot errors of new instances, once each.

@@ -26,16 +26,34 @@ review_paste() {
   for instance in $(instances id "broker=$BROKERS None"); do review_instance "$instance" "$(instances broker "id=$instance")"; done
 }
 
+# review_template DIRECTORY: checks the version that the next instance would get.
 review_template() {
-  local template row type profile groups tag id_tag broker_tag data place broker wanted
-  local tags="TagSpecifications[?ResourceType=='instance'].Tags[] | [?Key=="
+  local broker group template latest had_warnings=$has_warnings
   broker=$(nodes broker "directory=$1" | first)
-  template=$(next_template "$broker")
-  row=${template:+$(describe_template $template "[LaunchTemplateName, LaunchTemplateData.[InstanceType, IamInstanceProfile.Name || IamInstanceProfile.Arn,
+  # An instance of a shared launch template has no broker until it has attached a volume.
+  group=$({ instances group "broker=$broker None" group!=None && untagged group "broker=$broker None" group!=None && echo "$CLUSTER-$1"; } | first)
+  template=$(or_skip 'Auto Scaling groups' group_template "$group")
+  has_warnings=''
+  review_template_version "$1" "$broker" "${template:-$CLUSTER-$1 \$Latest}"
+  if [[ $template && $template != *Latest ]]; then
+    latest=$(describe_template "${template%[[:space:]]*}" '$Latest' '[VersionNumber]')
+    if [[ $has_warnings || $(describe_template $template '[VersionNumber]') != "$latest" ]]; then
+      report_warning "the Auto Scaling group $group uses version ${template#*[[:space:]]} of its launch template, so a new version has no effect." \
+        "Edit the group, and select the version Latest."
+    fi
+  fi
+  has_warnings=${has_warnings:-$had_warnings}
+}
+
+# review_template_version DIRECTORY BROKER TEMPLATE_AND_VERSION
+review_template_version() {
+  local broker=$2 template=$3 row type profile groups tag id_tag broker_tag hop_limit data place wanted
+  local tags="TagSpecifications[?ResourceType=='instance'].Tags[] | [?Key=="
+  row=$(describe_template $template "[LaunchTemplateName, LaunchTemplateData.[InstanceType, IamInstanceProfile.Name || IamInstanceProfile.Arn,
     join(',', SecurityGroupIds || NetworkInterfaces[0].Groups || ['None']), $tags'kafka-cluster'] | [0].Value, $tags'kafka-cluster-id'] | [0].Value,
-    $tags'kafka-broker-id'] | [0].Value, UserData]]" | tr '\n' '\t')}
+    $tags'kafka-broker-id'] | [0].Value, MetadataOptions.HttpPutResponseHopLimit, UserData]]" | tr '\n' '\t')
   if [ -z "$row" ]; then return; fi
-  IFS=$'\t' read -r template type profile groups tag id_tag broker_tag data <<< "$row"
+  IFS=$'\t' read -r template type profile groups tag id_tag broker_tag hop_limit data <<< "$row"
   place="in a new version of the launch template $template,"
   [ "$(decode_user_data <<< "$data" | tr -d '\r')" = "$(< "$1/user-data.yaml")" ] ||
     report_warning "$place paste ${self%/*}/$1/$USER_DATA_FILE. It has other user-data."
@@ -45,21 +63,27 @@ review_template() {
     report_warning "$place add the tags of instances as in ${self%/*}/README.md, by which this script finds them."
   wanted=$(rendered_profile "$1")
   [[ -z $wanted || ${profile##*/} = "$wanted" ]] || report_warning "$place select $wanted as the instance profile."
+  # Without a value, Amazon Linux 2023 gets 2 (EC2 API reference, RegisterImage: ImdsSupport).
+  ((${hop_limit/None/2} <= $(rendered_hop_limit))) || report_warning "$place set the metadata response hop limit to $(rendered_hop_limit). $HOP_LIMIT_RISK"
   # A single instance can get its security group at launch.
   if [[ $NEEDS_OWN_GROUP$(instances id group!=None) && $(missing_security_groups "$groups") ]]; then
     report_warning "$place select $(missing_security_groups "$groups") as a security group."
   fi
 }
 
+HOP_LIMIT_RISK="With a higher one, every container can use the instance role${AUTHORITY_PARAMETER:+, and read the key of the CA}."
+rendered_hop_limit() { sed -n 's/.*"HttpPutResponseHopLimit": \([0-9]*\).*/\1/p' broker*/launch-template.json | sort -n | tail -n 1; }
+
 # missing_security_groups GROUPS
 missing_security_groups() { tr , '\n' <<< "${SECURITY_GROUPS:-${security_group:-kafka-$CLUSTER}}" | select_rows id all "id!=${1//,/ }" | xargs; }
 
 review_group() {
-  local row minimum maximum checks least most subnets suspended brokers=$BROKERS size=1 wanted place="in the Auto Scaling group $1,"
+  local row minimum maximum checks least most subnets distribution suspended brokers=$BROKERS size=1 wanted place="in the Auto Scaling group $1,"
   row=$(or_skip 'Auto Scaling groups' describe_group "$1" "[MinSize, MaxSize, HealthCheckType, InstanceMaintenancePolicy.MinHealthyPercentage,
-    InstanceMaintenancePolicy.MaxHealthyPercentage, VPCZoneIdentifier || 'None', to_string(SuspendedProcesses)]")
+    InstanceMaintenancePolicy.MaxHealthyPercentage, VPCZoneIdentifier || 'None', AvailabilityZoneDistribution.CapacityDistributionStrategy,
+    to_string(SuspendedProcesses)]")
   if [ -z "$row" ]; then return; fi
-  IFS=$'\t' read -r minimum maximum checks least most subnets suspended <<< "$row"
+  IFS=$'\t' read -r minimum maximum checks least most subnets distribution suspended <<< "$row"
   if [ "$IDENTITY" = volume ]; then size=$(nodes broker | grep -c .); else brokers="$(instances broker "group=$1") ${1#"$CLUSTER"-broker-}"; fi
   [ "$minimum $maximum" = "$size $size" ] || report_warning "$place the capacity is $minimum to $maximum. Set the minimum, desired and maximum capacity to $size."
   [[ ! $checks =~ ELB|LATTICE ]] || report_warning "$place use only EC2 health checks. A load balancer's check can terminate a broker that is starting."
@@ -67,6 +91,9 @@ review_group() {
   wanted=$(((size - 1) * 100 / size))
   [ "$least $most" = "$wanted 100" ] || report_warning "$place set the instance maintenance policy \"Terminate and launch\", with $wanted% to 100%" \
     "healthy. A replacement must wait for its volume, one at a time. An AWS CLI from before 2024 cannot read this setting."
+  if [[ $distribution = balanced-best-effort && $subnets = *,* ]] && has_shared_template; then
+    report_warning "$place set the Availability Zone distribution \"Balanced only\". Otherwise a replacement can start in a zone without a free volume."
+  fi
   review_subnets "$place" "$subnets" "$(nodes broker "broker=$brokers")"
 }
 
@@ -84,8 +111,10 @@ review_subnets() {
 
 # review_instance INSTANCE BROKER: BROKER is None until an instance of a shared launch template has attached a volume.
 review_instance() {
-  local vpc zone expected
-  review_user_data "$1" "$2"
+  local data vpc zone expected
+  data=$(or_skip user-data print_marked_user_data "$1")
+  review_user_data "$1" "$2" "$data"
+  review_role "$1" "$2" "$data"
   review_volume_tags "$1" "$2"
   read -r vpc zone <<< "$(instances vpc,zone "id=$1")"
   expected=$(node "$2" zone)
@@ -112,9 +141,35 @@ lacks_volume_in_zone() {
   fi
 }
 
+# review_role INSTANCE BROKER USER_DATA: neither repair needs a new instance, because the node retries its steps.
+review_role() {
+  local row profile hop_limit wanted report=report_warning
+  row=$(aws ec2 describe-instances --filters "Name=instance-id,Values=$1" Name=instance-state-name,Values=running \
+    --query 'Reservations[].Instances[].[IamInstanceProfile.Arn, MetadataOptions.HttpPutResponseHopLimit]')
+  if [ -z "$row" ]; then return; fi
+  read -r profile hop_limit <<< "$row"
+  ((${hop_limit/None/1} <= $(rendered_hop_limit))) || report_warning "$1 has a metadata hop limit above $(rendered_hop_limit). $HOP_LIMIT_RISK Run:" \
+    "aws ec2 modify-instance-metadata-options --region $REGION --instance-id $1 --http-put-response-hop-limit $(rendered_hop_limit)"
+  wanted=$(rendered_profile "$(node "${2/None/${BROKERS%% *}}" directory)")
+  if [[ -z $wanted || ${profile##*/} = "$wanted" ]]; then return; fi
+  if [ "$profile" != None ]; then
+    report_warning "$1 has the instance profile ${profile##*/}. Unless its role has the policy in iam/, select $wanted under Actions, Security, Modify IAM role."
+    return
+  fi
+  if needs_role_to_boot <<< "$3"; then report=report_error; fi
+  $report "$1 has no IAM role. As an administrator, run:" \
+    "aws ec2 associate-iam-instance-profile --region $REGION --instance-id $1 --iam-instance-profile Name=$wanted"
+}
+
+# Reads the instance's own user-data, which may be from before the profile needed a role.
+needs_role_to_boot() {
+  tr -d '\r' | decode_files |
+    grep -E "^ *(STEPS='packages (bundle|.*(claim|route53)) |AUTHORITY_PARAMETER='|(image: |COMPOSE_IMAGE=).*[.]dkr[.-]ecr)" > /dev/null
+}
+
+# review_user_data INSTANCE BROKER USER_DATA
 review_user_data() {
-  local data actual broker=${2/None/${BROKERS%% *}} others
-  data=$(or_skip user-data print_marked_user_data "$1")
+  local data=$3 actual broker=${2/None/${BROKERS%% *}} others
   if [ -z "$data" ]; then return; fi
   actual=$(user_data_broker <<< "$data")
   others=$(instances id "broker=$2" broker!=None "id!=$1" | xargs)

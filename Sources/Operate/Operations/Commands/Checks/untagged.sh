@@ -93,6 +93,5 @@ tagging_command() {
     "Key=kafka-cluster,Value=$CLUSTER$broker_tag${CLUSTER_ID:+ Key=kafka-cluster-id,Value=$CLUSTER_ID}"
 }
 
-# These read the user-data from standard input.
-is_own_user_data() { grep -E "^# kafka-cloud-init: .*broker.* of (cluster )?${CLUSTER}[,;] |^ *CLUSTER='?$CLUSTER'?$" > /dev/null; }
+# Reads the user-data from standard input.
 user_data_broker() { LC_ALL=C sed -n 's/^# kafka-cloud-init: broker \([0-9]*\) of .*/\1/p' | first; }

@@ -7,6 +7,7 @@
 #                prepared  resources exist, but nothing suggests that an instance has run
 #                new       neither the history nor AWS has anything of this cluster
 # ownership      own       the cluster's ID or the history proves it, or there is no data volume and no instance
+#                disputed  there is no ID, and the instances contradict the history of a launch from this directory
 #                found     there is no data volume, instance or ID, but another directory has prepared this name in this VPC first
 #                pasted    this directory has prepared the cluster, and the instances have its user-data or its security group
 #                similar   the instances or volumes have this directory's user-data or host names
@@ -133,6 +134,7 @@ has_security_group() {
 classify_ownership() {
   if has_deployed_from_here; then
     ownership=own
+    if [ -z "$CLUSTER_ID" ] && { runs_in_other_network || has_other_hosts; }; then ownership=disputed; fi
   elif [ -z "$DATA_VOLUMES$RESTORE_VOLUMES$INSTANCES" ]; then
     if was_prepared_elsewhere; then ownership=found; else ownership=own; fi
   elif has_other_hosts; then
@@ -160,6 +162,11 @@ has_prepared_volumes() {
 
 has_prepared_security_group() { [ "$(instances security_groups | tr , '\n' | select_rows id all "id=$(recorded security-group)")" ]; }
 runs_outside_prepared_vpc() { [[ $INSTANCES && $(recorded vpc) && -z $(instances id "vpc=${VPC:-$(recorded vpc)}") ]]; }
+
+# A restore changes the volumes, but never the network. The history of version 0.10 has neither the VPC nor the security group.
+runs_in_other_network() {
+  [[ $(instances id vpc!=None) && $(recorded 'vpc security-group') && -z $(instances id "vpc=$(recorded vpc)") ]] && ! has_prepared_security_group
+}
 
 # Everybody who tries a shipped profile has the same host names.
 is_similar() { runs_own_user_data || { [ -z "$SHIPPED_NAME" ] && has_own_hosts; }; }
@@ -195,9 +202,19 @@ has_own_hosts() {
 # Whether the running cluster has none of the profile's host names, as when a copy has kept both the name and the ID.
 has_other_hosts() {
   local data
-  [ "$INSTANCES" ] || return
-  data=$(user_data "$(instances id | first)" | decode_files) || exit
+  # Brokers that advertise their addresses have no host names in their user-data.
+  [ "$INSTANCES" ] && decode_files < "$(nodes directory | first)/user-data.yaml" | mentions_any "$(nodes host)" || return
+  data=$(or_skip 'the host names' user_data "$(instances id | first)" | decode_files) || exit
   is_own_user_data <<< "$data" && ! mentions_any "$(nodes host)" <<< "$data" && ! runs_own_user_data
+}
+
+# Reads user-data from standard input. Other teams' scripts can set a variable CLUSTER too.
+is_own_user_data() {
+  LC_ALL=C awk -v header="^# kafka-cloud-init: .*broker.* of (cluster )?${CLUSTER}[,;] " -v setting="^ *CLUSTER='?$CLUSTER'?$" '
+    $0 ~ header { has_name = has_marker = 1 }
+    $0 ~ setting { has_name = 1 }
+    index($0, "/etc/kafka-node/") { has_marker = 1 }
+    END { exit !(has_name && has_marker) }'
 }
 
 # mentions_any HOSTS: searches standard input.
@@ -205,15 +222,33 @@ mentions_any() { tr -cs 'A-Za-z0-9.-' '\n' | grep -xF -e "$1" > /dev/null; }
 
 # AWS forgets the evidence, so the history keeps the result.
 remember_classification() {
-  local volume
+  local volume brokers
+  # Another cluster's instances say nothing about this one.
+  if [ "$ownership" = disputed ]; then return; fi
   if [ -z "$CLUSTER_ID" ] && ! has_history && ! is_launched && ! is_new_cluster; then record_resource history found; fi
   case $cluster_state in
     launched) has_recorded_launch || remember_launch ;;
-    doubtful) remember "maybe-up $BROKERS" ;;
+    doubtful)
+      brokers=$(or_skip snapshots brokers_that_had_volumes) || exit
+      remember "maybe-up ${brokers:-$BROKERS}" ;;
     prepared) if [ "$ownership" = own ]; then for volume in $(volumes id); do record_resource volume "$volume"; done; fi ;;
     new) record_resource history complete ;;
   esac
 }
+
+# Prints nothing unless a complete history, with the volumes and their snapshots, tells them from brokers that a draft has added since.
+brokers_that_had_volumes() {
+  if ! has_complete_history || [[ -z $(recorded volume) || $(stray_volumes) ]]; then return; fi
+  load_snapshots
+  [ "$(recorded volume "id!=$(volumes id) $(snapshots volume)")" ] ||
+    nodes broker "broker=$(volumes broker) $(snapshots broker "volume=$(recorded volume)")" | xargs
+}
+
+# Whether the cluster is exactly what this directory has prepared, and nothing proves that it has run.
+is_as_prepared() { ! is_launched && has_complete_history && [[ $DATA_VOLUMES && $(volumes id | sort) = "$(recorded volume | sort)" ]]; }
+
+# Whether at most snapshots are left of the cluster.
+is_without_data() { [ -z "$INSTANCES$DATA_VOLUMES$RESTORE_VOLUMES$(stray_volumes)" ] && ! has_untagged_volume; }
 
 remember_launch() {
   if has_launch_tag || [ "$RESTORE_VOLUMES" ] || { [ "$CLAIMS" ] && ! has_deployed_from_here; }; then
@@ -231,6 +266,7 @@ may_have_had_ca() {
   tags=$(volumes requires)
   may_have_run && [[ $tags != *security:off* ]] || return
   if history_has authority; then return; fi
+  if is_as_prepared && [ -z "$(recorded parameter)" ]; then return 1; fi
   if [[ -z $1 && $(instances id state=running) ]]; then
     # A stack or module sets the tag of the first stage before the CA exists.
     [[ $tags =~ security:(on|plaintext-clients) ]] && ! is_first_deployment
@@ -316,6 +352,14 @@ is_own_address() {
     contains(PrivateIpAddresses[].PrivateIpAddress, '$1') && !(Attachment.InstanceId && PrivateIpAddress == '$1') &&
     !(TagSet[?Key=='kafka-cluster' && Value=='$CLUSTER'])].[NetworkInterfaceId]") || exit
   [ -z "$users" ]
+}
+
+# other_users_of SECURITY_GROUP: prints what keeps EC2 from deleting it once the brokers are gone (EC2 API reference, DeleteSecurityGroup).
+other_users_of() {
+  aws ec2 describe-instances --filters "Name=instance.group-id,Values=$1" Name=instance-state-name,Values=pending,running,stopping,stopped \
+    --query 'Reservations[].Instances[].[InstanceId]' | select_rows id all "id!=$(instances id) $TERMINATING" || exit
+  aws ec2 describe-network-interfaces --filters "Name=group-id,Values=$1" --query 'NetworkInterfaces[?RequesterManaged].[NetworkInterfaceId]' || exit
+  aws ec2 describe-security-groups --filters "Name=ip-permission.group-id,Values=$1" --query "SecurityGroups[?GroupId != '$1'].[GroupId]"
 }
 
 is_own_key() {

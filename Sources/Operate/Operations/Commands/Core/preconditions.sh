@@ -8,19 +8,19 @@
 #   id          whether it adds a new cluster_id to the cluster's resources
 #   draft       whether a cluster that has not run stays a draft
 COMMAND_NEEDS='
-launch     own,found         pasted,similar         no   no   checked  added  ended
-roll       own,found         pasted,similar         no   no   checked  added  ended
-prepare    own,found,pasted  similar,unused         no   no   checked  -      kept
-authority  own,found         pasted,similar,unused  no   no   checked  -      ended
-move       own,found         pasted,similar         no   no   checked  -      ended
-relocate   own,found         pasted,similar         no   no   checked  -      ended
-renew      own,found         pasted,similar         no   no   checked  -      ended
-replace    own,found         pasted,similar         no   no   checked  -      ended
-topics     own,found         pasted,similar         no   no   checked  -      ended
-start      own,found         pasted,similar         yes  no   -        -      ended
-stop       own,found         pasted,similar         yes  no   -        -      ended
-restore    own,found         -                      no   yes  -        -      ended
-delete     own               -                      yes  yes  -        -      kept'
+launch     own,found,disputed         pasted,similar         no   no   checked  added  ended
+roll       own,found,disputed         pasted,similar         no   no   checked  added  ended
+prepare    own,found,pasted,disputed  similar,unused         no   no   checked  -      kept
+authority  own,found,disputed         pasted,similar,unused  no   no   checked  -      ended
+move       own,found,disputed         pasted,similar         no   no   checked  -      ended
+relocate   own,found,disputed         pasted,similar         no   no   checked  -      ended
+renew      own,found,disputed         pasted,similar         no   no   checked  -      ended
+replace    own,found,disputed         pasted,similar         no   no   checked  -      ended
+topics     own,found,disputed         pasted,similar         no   no   checked  -      ended
+start      own,found,disputed         pasted,similar         yes  no   -        -      ended
+stop       own,found,disputed         pasted,similar         yes  no   -        -      ended
+restore    own,found                  -                      no   yes  -        -      ended
+delete     own                        -                      yes  yes  -        -      kept'
 
 # command_has COLUMN=VALUE
 command_has() {
@@ -43,6 +43,7 @@ load_cluster() {
 
 confirm_ownership() {
   local lines="$ACCOUNT $REGION\\n"
+  if [ "$ownership" = disputed ]; then question_history && return; fi
   if may_have_run; then lines+="up $BROKERS\\n"; fi
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
   if has_volumes_or_instances; then log "It has $({ instances id && volumes id; } | xargs). Once you confirm it, this directory can also delete them."; fi
@@ -56,6 +57,14 @@ confirm_ownership() {
   elif has_option --yes || ! command_has "unattended=$ownership"; then
     fail "cannot verify that the cluster is yours. If it is, run: printf '$lines' > ${self%/*}/launched-in"
   fi
+}
+
+question_history() {
+  local network
+  network=$(recorded 'vpc security-group' | xargs)
+  plan_step "This may be ANOTHER TEAM'S cluster named $CLUSTER. Its instances $(instances id | xargs) in $(instances vpc | sort -u | xargs) have other" \
+    "host names or another network than this directory has launched: $(nodes host | xargs)${network:+, with $network}."
+  plan_question "Is it your cluster?" none
 }
 
 # refuse_unrelated KIND NAME: a resource has one of the cluster's names, but not its tags. `delete` leaves it alone; other commands exit.

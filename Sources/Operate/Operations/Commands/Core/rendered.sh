@@ -122,8 +122,10 @@ next_template() {
   group=$(instances group "broker=$1" group!=None | first)
   group=${group:-$(groups_of "$1")}
   if [ -z "$group" ]; then echo "$CLUSTER-$(node "$1" directory) \$Latest" && return; fi
-  describe_group "$group" "$GROUP_TEMPLATE.[LaunchTemplateId, Version]" | sed -n 's/None$/$Default/; /^lt-/p'
+  group_template "$group"
 }
+
+group_template() { describe_group "$1" "$GROUP_TEMPLATE.[LaunchTemplateId, Version]" | sed -n 's/None$/$Default/; /^lt-/p'; }
 
 # describe_template TEMPLATE VERSION QUERY [OPTION...]: an empty VERSION means all. Prints nothing if the launch template does not exist.
 describe_template() {

@@ -67,12 +67,13 @@ plan_prerequisites() {
 }
 
 make_prerequisites() {
-  make_hosted_zone
   remember_vpc
+  # Placeholders have no tags, so another checkout recognizes them as its own only if the security group exists.
+  make_security_group
+  make_hosted_zone
   make_roles
   if [ -e bundle.sh ]; then record_resource bundle "$BUNDLE_PATH"; fi
   upload_bundle
-  make_security_group
   create_ca
 }
 

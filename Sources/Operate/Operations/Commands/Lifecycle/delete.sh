@@ -31,7 +31,9 @@ run_delete() {
   verify_destroy
   if has_option --and-data; then
     delete_data
-    echo "Deleted $CLUSTER and its volumes. Before you reuse the name, move the directory $PWD away."
+    echo "Deleted $CLUSTER and its volumes."
+    [ "$NEEDS_DATA" ] || log "To launch an empty cluster with the same profile, keep this directory, and run $self launch."
+    log "To start from new files, move the directory $PWD away, and render. While snapshots remain, launch then needs --yes --blank-volumes."
     has_option --no-snapshot || log "Do not delete it or the profile: restoring the final snapshots needs both."
   elif [ "$(restore_volumes id "broker=$BROKERS" "broker!=$(volumes broker)")" ]; then
     echo "Deleted $CLUSTER. Its data volumes are kept, but launch does not use those that are set aside. To list them, run $self restore."
@@ -40,6 +42,7 @@ run_delete() {
     if [ "$DATA_VOLUMES" ]; then log "They are still billed${STOPPED_COST:+, at up to $STOPPED_COST USD a month}. To delete them, run: $self delete --and-data"; fi
   fi
   if kept=$(load_snapshots && snapshots id | xargs) && [ "$kept" ]; then
+    if has_option --and-data; then log "The snapshots are now the only copy of the data."; fi
     log "The cluster's snapshots are kept and still billed. $self restore lists them. To delete them, run:"
     log "  echo $kept | xargs -n 1 aws ec2 delete-snapshot --region $REGION --snapshot-id"
   fi

@@ -30,7 +30,7 @@ run_launch() {
     return
   fi
   log "Waiting for the brokers. A first boot takes several minutes."
-  wait_healthy
+  wait_healthy '' start_blank_brokers
   wait_for_users
   verify_brokers "$missing"
   make_alarms

@@ -4,7 +4,7 @@
 ##   Scaling group or instance. Run it again once the instances exist, to check your settings, and to add DNS records, backups and alarms.
 ##   --blank-volumes allows a blank volume for each broker whose data volume is lost.
 ##   It finishes its work, and then exits with status 1 if an instance has another broker's user-data, is in a zone or VPC in which it
-##   cannot work, or lacks its tags, its data volume's tags or its security group. Other mistakes are warnings.
+##   cannot work, or lacks its tags, its data volume's tags, its security group or a role that its boot needs. Other mistakes are warnings.
 run_prepare() {
   take_lock
   load_untagged

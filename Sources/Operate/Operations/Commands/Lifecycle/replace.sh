@@ -10,7 +10,7 @@ run_replace() {
   if [ "$volume" ]; then
     warn_of_unfixed_templates "$1" "To deploy the fix first, run $self launch --no-wait."
   else
-    warn_of_unfixed_templates "$1" "This command deploys the fix, unless you maintain the template yourself."
+    warn_of_unfixed_templates "$1" "$name will deploy the fix, unless you maintain the template yourself."
   fi
   check_successors "$1"
   instance=$(instance "$1")
@@ -112,10 +112,17 @@ load_few_replicas() {
 }
 
 create_blank_volume() {
-  wait_for_others "$1" '' '' elect_leaders
+  wait_for_others "$1" '' '' elect_and_check
   create_volumes "$1"
   apply "$1"
   check_templates "$1"
+}
+
+# elect_and_check LOST_BROKER
+elect_and_check() {
+  local problem
+  problem=$(ask_another_node "$1" try_election "$1") || exit
+  if [ "$problem" ]; then unmet "$problem"; else is_healthy "$1"; fi
 }
 
 # replace BROKER ADVICE_BEFORE ADVICE_AFTER: the advice is for a timeout before and after the termination.

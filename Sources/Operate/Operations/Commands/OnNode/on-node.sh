@@ -1,10 +1,10 @@
 # On a node: checks the cluster's health, and elects leaders.
 # BEGIN node functions. call_node runs them as root on a node, which an earlier version of this program may have launched.
 
-# check_cluster [BROKER HOST [elect_leaders]]: prints problems with brokers, partitions and the quorum, ignoring BROKER.
+# check_cluster [BROKER HOST]: prints problems with brokers, partitions and the quorum, ignoring BROKER.
 check_cluster() {
   local excluded=${1-}
-  "${3:-check_registered}" "$excluded" || return 0
+  check_registered "$excluded" || return 0
   # Treat the excluded broker as in sync. Where it is the only in-sync replica, also treat it as the leader.
   topics --describe | awk -F'\t' -v OFS='\t' -v id="$excluded" '
     /Partition: / && $5 ~ "[ ,]" id "(,|$)" && $6 !~ "[ ,]" id "(,|$)" { $6 = $6 ($6 ~ /[0-9]/ ? "," : "") id }
@@ -48,6 +48,9 @@ elect_leaders() {
   sleep 5
   have_leaders "$1" || { echo "some partitions have no leader" && return 1; }
 }
+
+# Like check_cluster, it succeeds even if it prints a problem.
+try_election() { elect_leaders "$1" || true; }
 
 broker_defaults() { tool timeout 50 kafka-configs --bootstrap-server $BOOTSTRAP --entity-type brokers --entity-default "$@"; }
 

@@ -37,15 +37,23 @@ plan_dns() {
 plan_takeover() {
   local host
   host=$(host_names "broker=$1")
-  if [ "$2" = "$PLACEHOLDER_ADDRESS" ] && is_reserved_by_other "$host"; then fail "$(describe_reservation "$host")"; fi
+  if [ "$2" = "$PLACEHOLDER_ADDRESS" ] && is_reserved_by_other "$host"; then plan_reserved_name "$host"; fi
   if [[ -z $2 || $2 = "$PLACEHOLDER_ADDRESS" ]] || is_own_address "$2"; then return; fi
   plan_step "$(node "$1" host) does not point to this cluster. Clients that use that name for $2 will connect to broker $1 instead."
   plan_question "Overwrite the DNS record $(node "$1" host)?"
 }
 
+# With the user's own security groups, no tagged resource shows that another checkout of this cluster has written the placeholder.
+plan_reserved_name() {
+  if [ -z "$SECURITY_GROUPS" ] || is_zone_of_neighbor; then fail "$(describe_reservation "$1")"; fi
+  plan_step "Use $1, which another cluster, or another checkout of this one, has reserved. A copy of that checkout's prepared-in avoids the question."
+  plan_question "Were the host names reserved for this cluster?" none
+  record_resource placeholder "$1" "$dns_zone"
+}
+
 describe_reservation() {
   echo "another cluster has reserved $1 in the hosted zone $dns_zone. Change nodes.host, and render again. If no cluster needs that" \
-    "DNS record, delete it."
+    "DNS record, delete it. If another checkout of this cluster has written it, copy its file prepared-in or launched-in."
 }
 
 # is_in_blocks ADDRESS CIDR_BLOCKS

@@ -13,7 +13,7 @@ lost_brokers() {
 }
 
 plan_lost_volumes() {
-  local lost
+  local lost saved
   lost=$(lost_brokers)
   if [ -z "$lost" ]; then return; fi
   blank_brokers=$lost
@@ -35,8 +35,13 @@ plan_lost_volumes() {
   remaining_volumes=$(volumes broker,id)
   if [ "$remaining_volumes" ]; then plan_step "Take a snapshot of each remaining data volume: $(volumes id | xargs)."; fi
   plan_step "Give broker ${lost// /, } a blank volume, and start an empty cluster."
-  plan_question "Start an empty cluster?" --blank-volumes
+  saved=$(or_skip snapshots newest_snapshots)
+  if [ "$saved" ]; then plan_step "The snapshots $saved may have its data. To use them instead, run $self restore."; fi
+  plan_question "${saved:+The snapshots $saved stay unused. }Start an empty cluster?" --blank-volumes
 }
+
+# Prints the newest snapshot of each broker.
+newest_snapshots() { load_snapshots && snapshots started,broker,id | sort -r | awk '!seen[$2]++ {print $3}' | xargs; }
 
 save_remaining_volumes() {
   local time broker volume snapshot
@@ -82,6 +87,7 @@ elect_without_held() {
 # A node holds back a blank broker while a partition with other replicas has no leader, and can't know that those are lost too.
 start_blank_brokers() {
   local instance output reason
+  [[ $blank_brokers = *' '* || $remaining_volumes ]] || return 0
   for instance in $(instances id state=running "broker=$blank_brokers"); do
     output=$(time_limit=$(at_most 300) call_node "$instance" start_without $blank_brokers 2>&1) || true
     if reason=$(grep -o 'broker .* may have more records' <<< "$output"); then log_once "The blank brokers wait, because $reason. Start it."; fi

@@ -106,11 +106,19 @@ find_security_group() {
 
 # The history also has the groups in a draft's earlier VPCs. One that the profile now lists is the user's.
 plan_security_group_removal() {
-  local earlier group
+  local earlier group users
   security_group=$(find_security_group)
   earlier=$(recorded security-group "id!=$security_group ${SECURITY_GROUPS//,/ }" | paste -sd , -)
   earlier=${earlier:+$(aws ec2 describe-security-groups --filters "Name=group-id,Values=$earlier" --query 'SecurityGroups[].[GroupId]')}
-  for group in $security_group $earlier; do plan_action delete "$group" "Delete the security group $group."; done
+  for group in $security_group $earlier; do
+    users=$(or_skip 'other users of the security group' other_users_of "$group" | xargs)
+    if [ "$users" ]; then
+      plan_step "Keep the security group $group, which is also used by $users. Once it is free, run:" \
+        "aws ec2 delete-security-group --region $REGION --group-id $group"
+    else
+      plan_action delete "$group" "Delete the security group $group."
+    fi
+  done
 }
 
 remove_security_groups() {

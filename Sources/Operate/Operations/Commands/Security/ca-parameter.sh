@@ -60,7 +60,7 @@ is_ca_lost() {
   if [ "${1-}" ] || may_have_had_ca "$silent"; then
     plan_step "$CLUSTER may have run with a CA, but $AUTHORITY_PARAMETER does not exist. With a new CA, all clients need new certificates" \
       "and passwords (docs/secure.md).${silent:+ Could not check whether these instances already have a CA:$silent.}"
-    plan_question "Create a new CA?" none
+    if has_option --blank-volumes && is_without_data; then plan_question "Create a new CA?"; else plan_question "Create a new CA?" none; fi
   elif [ "$silent" ]; then
     plan_question "Could not check whether these instances already have a CA:$silent. Create a new one?"
   fi
