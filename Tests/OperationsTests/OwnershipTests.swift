@@ -34,7 +34,7 @@ import Testing
     let lines = try linesInNewAccount(
       """
       \(Self.backUp)
-      touch lab/no-claim; draw; cluster launch --no-wait; cp -r output older; back_up
+      touch lab/no-claim; echo 1 > lab/brokers; draw; cluster launch --no-wait; cp -r output older; back_up
       draw --set instance.type=m5.xlarge; cluster restore 2099-01-01 --yes
       plan() { cluster delete --dry-run; said 'ANOTHER TEAM|Terminate'; }
       plan; rm -r output; mv older output; plan

@@ -39,6 +39,7 @@ print_state() {
   cat /registered 2> /dev/null || true
   [ -d /etc/kafka-node/keys ] || return 0
   cd /etc/kafka-node/keys
+  rm -f /run/*.pem
   for file in */*.p12; do
     openssl pkcs12 -in "$file" -passin "pass:$(sed -n 's/^KEY_STORE_PASSWORD=//p' /data/.kafka-node)" -nokeys -clcerts > "/run/${file/\//-}.pem"
     echo "$file $(openssl x509 -noout -subject -ext subjectAltName -in "/run/${file/\//-}.pem" | xargs)"

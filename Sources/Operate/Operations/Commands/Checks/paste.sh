@@ -28,10 +28,12 @@ review_paste() {
 
 # review_template DIRECTORY: checks the version that the next instance would get.
 review_template() {
-  local broker group template latest had_warnings=$has_warnings
+  local broker brokers group template latest had_warnings=$has_warnings
   broker=$(nodes broker "directory=$1" | first)
   # An instance of a shared launch template has no broker until it has attached a volume.
-  group=$({ instances group "broker=$broker None" group!=None && untagged group "broker=$broker None" group!=None && echo "$CLUSTER-$1"; } | first)
+  brokers=$broker
+  if [ "$IDENTITY" = volume ]; then brokers="$BROKERS None"; fi
+  group=$({ instances group "broker=$brokers" group!=None && untagged group "broker=$brokers" group!=None && echo "$CLUSTER-$1"; } | first)
   template=$(or_skip 'Auto Scaling groups' group_template "$group")
   has_warnings=''
   review_template_version "$1" "$broker" "${template:-$CLUSTER-$1 \$Latest}"

@@ -15,6 +15,8 @@ choose_vpc() {
 
 remember_vpc() {
   local vpc
+  # Recording another team's network would erase the contradiction.
+  if is_disputed; then return; fi
   vpc=$(find_vpc)
   if [[ -z $vpc || $vpc = "$(recorded vpc)" || ($INSTANCES && -z $(instances id "vpc=$vpc")) ]]; then return; fi
   forget_resources vpc

@@ -23,6 +23,7 @@ classify_cluster() {
 
 is_launched() { [ "$cluster_state" = launched ]; }
 may_have_run() { [[ $cluster_state = launched || $cluster_state = doubtful ]]; }
+is_disputed() { [ "$ownership" = disputed ]; }
 is_new_cluster() { [ "$cluster_state" = new ]; }
 has_volumes_or_instances() { [ "$DATA_VOLUMES$INSTANCES" ]; }
 
@@ -224,7 +225,7 @@ mentions_any() { tr -cs 'A-Za-z0-9.-' '\n' | grep -xF -e "$1" > /dev/null; }
 remember_classification() {
   local volume brokers
   # Another cluster's instances say nothing about this one.
-  if [ "$ownership" = disputed ]; then return; fi
+  if is_disputed; then return; fi
   if [ -z "$CLUSTER_ID" ] && ! has_history && ! is_launched && ! is_new_cluster; then record_resource history found; fi
   case $cluster_state in
     launched) has_recorded_launch || remember_launch ;;
@@ -236,7 +237,7 @@ remember_classification() {
   esac
 }
 
-# Prints nothing unless a complete history, with the volumes and their snapshots, tells them from brokers that a draft has added since.
+# A draft may have added brokers since its volumes were prepared. Prints nothing unless a complete history accounts for every volume.
 brokers_that_had_volumes() {
   if ! has_complete_history || [[ -z $(recorded volume) || $(stray_volumes) ]]; then return; fi
   load_snapshots
@@ -324,6 +325,9 @@ is_own_placeholder() {
 
 # is_reserved_by_other HOST: for a host name that has the placeholder address.
 is_reserved_by_other() { ! may_have_run && load_zone_details && [ "$zone_name" ] && ! is_own_placeholder "$1"; }
+
+# With the user's own security groups, no tagged resource shows that another checkout of this cluster has written a placeholder.
+may_be_own_reservation() { [[ $SECURITY_GROUPS && -z $TRACKS_RESOURCES ]] && ! is_zone_of_neighbor; }
 
 # is_own_record HOST ADDRESS: whether no other cluster can have written this DNS record.
 is_own_record() {

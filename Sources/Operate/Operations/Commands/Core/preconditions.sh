@@ -37,13 +37,14 @@ load_cluster() {
   command_has stopped=yes || check_not_stopped
   choose_vpc
   classify_cluster
+  if is_disputed; then plan_dispute; fi
   command_has "trusts=$ownership" || confirm_ownership
   if command_has files=checked; then check_running_state; fi
 }
 
 confirm_ownership() {
   local lines="$ACCOUNT $REGION\\n"
-  if [ "$ownership" = disputed ]; then question_history && return; fi
+  if is_disputed; then plan_question "Is it your cluster?" none && return; fi
   if may_have_run; then lines+="up $BROKERS\\n"; fi
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
   if has_volumes_or_instances; then log "It has $({ instances id && volumes id; } | xargs). Once you confirm it, this directory can also delete them."; fi
@@ -59,12 +60,12 @@ confirm_ownership() {
   fi
 }
 
-question_history() {
-  local network
-  network=$(recorded 'vpc security-group' | xargs)
-  plan_step "This may be ANOTHER TEAM'S cluster named $CLUSTER. Its instances $(instances id | xargs) in $(instances vpc | sort -u | xargs) have other" \
-    "host names or another network than this directory has launched: $(nodes host | xargs)${network:+, with $network}."
-  plan_question "Is it your cluster?" none
+plan_dispute() {
+  local difference
+  difference="do not have the host names $(nodes host | xargs)"
+  if runs_in_other_network; then difference="are not in $(recorded 'vpc security-group' | xargs | sed 's/ / or /g'), as launched-in says"; fi
+  plan_step "Warning: this may be ANOTHER TEAM'S cluster named $CLUSTER. Its instances $(instances id | xargs) $difference." \
+    "If it is yours, use the directory from which it was last launched."
 }
 
 # refuse_unrelated KIND NAME: a resource has one of the cluster's names, but not its tags. `delete` leaves it alone; other commands exit.

@@ -30,7 +30,7 @@ run_launch() {
     return
   fi
   log "Waiting for the brokers. A first boot takes several minutes."
-  wait_healthy '' start_blank_brokers
+  if [[ $blank_brokers = *' '* || $remaining_volumes ]]; then wait_healthy '' start_blank_brokers; else wait_healthy; fi
   wait_for_users
   verify_brokers "$missing"
   make_alarms

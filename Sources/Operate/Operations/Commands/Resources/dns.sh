@@ -43,9 +43,8 @@ plan_takeover() {
   plan_question "Overwrite the DNS record $(node "$1" host)?"
 }
 
-# With the user's own security groups, no tagged resource shows that another checkout of this cluster has written the placeholder.
 plan_reserved_name() {
-  if [ -z "$SECURITY_GROUPS" ] || is_zone_of_neighbor; then fail "$(describe_reservation "$1")"; fi
+  may_be_own_reservation || fail "$(describe_reservation "$1")"
   plan_step "Use $1, which another cluster, or another checkout of this one, has reserved. A copy of that checkout's prepared-in avoids the question."
   plan_question "Were the host names reserved for this cluster?" none
   record_resource placeholder "$1" "$dns_zone"

@@ -87,7 +87,6 @@ elect_without_held() {
 # A node holds back a blank broker while a partition with other replicas has no leader, and can't know that those are lost too.
 start_blank_brokers() {
   local instance output reason
-  [[ $blank_brokers = *' '* || $remaining_volumes ]] || return 0
   for instance in $(instances id state=running "broker=$blank_brokers"); do
     output=$(time_limit=$(at_most 300) call_node "$instance" start_without $blank_brokers 2>&1) || true
     if reason=$(grep -o 'broker .* may have more records' <<< "$output"); then log_once "The blank brokers wait, because $reason. Start it."; fi

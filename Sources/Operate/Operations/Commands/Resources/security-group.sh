@@ -1,6 +1,8 @@
 # Creates, updates and deletes the security group.
 # The group's ID, and the rows "PORT SOURCE [DESCRIPTION]" of the rules that the plan adds.
 security_group='' missing_rules=''
+# The groups that `delete` leaves to their other users.
+kept_security_groups=''
 
 check_network() { security_group=$(find_security_group); }
 
@@ -75,7 +77,7 @@ make_security_group() {
       --tag-specifications "$(tag_specification security-group Name "kafka-$CLUSTER")" --query GroupId)
     aws ec2 wait security-group-exists --group-ids "$security_group"
   fi
-  if [ "$security_group" ]; then record_resource security-group "$security_group"; fi
+  if [ "$security_group" ] && ! is_disputed; then record_resource security-group "$security_group"; fi
   for source in $(planned_ids revoke ''); do ignore_error InvalidPermission.NotFound revoke_ssh "$security_group" "$source"; done
   while read -r port source description; do
     case $source in
@@ -111,10 +113,11 @@ plan_security_group_removal() {
   earlier=$(recorded security-group "id!=$security_group ${SECURITY_GROUPS//,/ }" | paste -sd , -)
   earlier=${earlier:+$(aws ec2 describe-security-groups --filters "Name=group-id,Values=$earlier" --query 'SecurityGroups[].[GroupId]')}
   for group in $security_group $earlier; do
+    if [[ $kept_security_groups = *"$group"* ]]; then continue; fi
     users=$(or_skip 'other users of the security group' other_users_of "$group" | xargs)
     if [ "$users" ]; then
-      plan_step "Keep the security group $group, which is also used by $users. Once it is free, run:" \
-        "aws ec2 delete-security-group --region $REGION --group-id $group"
+      plan_step "Keep the security group $group, which is also used by $users."
+      kept_security_groups+=" $group"
     else
       plan_action delete "$group" "Delete the security group $group."
     fi
@@ -123,6 +126,9 @@ plan_security_group_removal() {
 
 remove_security_groups() {
   local group
+  for group in $kept_security_groups; do
+    log "Once $group is free, and before another cluster gets this name, run: aws ec2 delete-security-group --region $REGION --group-id $group"
+  done
   for group in $(planned_ids delete sg- | grep -xE 'sg-[0-9a-f]+'); do
     if [ "$group" = "$security_group" ]; then
       PATIENCE=$(at_most 300) wait_until --advice "Detach it from all resources, and run this command again." try_security_group_deletion
