@@ -125,6 +125,7 @@ package struct ClusterSummary {
     let isInQuorum: Bool
     let heaps: [String]
     let heapSum: Int
+    let spareMemory: Int
     let memory: Int
     let otherPorts: [String]
   }
@@ -139,6 +140,7 @@ package struct ClusterSummary {
         service.effectiveHeap(on: node).map { "\(service.facts.service.name) \($0)" }
       },
       heapSum: placed.compactMap { $0.effectiveHeap(on: node) }.reduce(0, +),
+      spareMemory: cluster.spareMemory(on: node),
       memory: node.memory,
       otherPorts: entry.otherPorts.map { "\($0.port ?? $0.target) on \($0.address) (\($0.purpose))" }
     )
@@ -186,8 +188,8 @@ package struct ClusterSummary {
       (
         "heaps",
         [
-          "\(details.heapSum) of \(details.memory) MiB (\(details.heaps.joined(separator: ", "))); "
-            + "\(max(0, details.memory - details.heapSum)) MiB left for the page cache"
+          "\(details.heapSum) of \(details.memory) MiB (\(details.heaps.joined(separator: ", ")))",
+          "about \(max(0, details.spareMemory)) MiB left for the page cache, after \(Cluster.jvmOverhead) for each JVM and \(Cluster.systemMemory) for the system",
         ]
       ),
       ("user-data", [userData]),

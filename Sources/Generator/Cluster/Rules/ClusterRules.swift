@@ -51,6 +51,7 @@ enum ClusterRules {
     PrefixOverlapRule(),
     ContainerRangeRule(),
     HeapRule(),
+    SpareMemoryRule(),
     TopicNameRule(),
     TopicSettingRule(),
     TopicReplicaRule(),
