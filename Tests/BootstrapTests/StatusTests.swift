@@ -219,7 +219,7 @@ struct StatusTests {
       (
         "Out of memory: Killed process 2201 (java) total-vm:5210340kB", "Linux killed a Java process for lack of memory"
       ),
-      ("java.lang.OutOfMemoryError: Java heap space", "A Java process ran out of heap"),
+      ("java.lang.OutOfMemoryError: Java heap space", "The container broker ran out of heap"),
       ("Error response from daemon: manifest for a:1 not found: manifest unknown", "An image does not exist"),
       ("Error response from daemon: no matching manifest for linux/arm64/v8", "An image is not built for"),
       ("Error response from daemon: pull access denied for a", "An image is private"),

@@ -9,7 +9,7 @@
 ##   status 1 if the roll would be refused.
 ##   --new-image also moves the brokers to the latest AMI.
 run_roll() {
-  local steps missing replaced broker action
+  local steps missing replaced broker action is_unbalanced=''
   if has_option --new-image; then
     [ "$IMAGES" ] || usage_error "--new-image has no effect, because the profile sets instance.image."
     new_image=yes
@@ -30,6 +30,10 @@ run_roll() {
   plan_dns "$missing $replaced"
   plan_brokers "$steps"
   [ "$steps$missing" ] || plan_step "No broker needs a restart or a new instance."
+  if [[ $missing$(select_rows 'broker action' broker action!=grant <<< "$steps") ]] && balances_leaders; then
+    plan_step "At the end, return each partition to its preferred leader."
+    is_unbalanced=yes
+  fi
   plan_topic_changes
   if is_dry_run; then
     [ "$steps$missing" ] || echo "All brokers are up to date."
@@ -56,10 +60,20 @@ run_roll() {
   verify_deployment
   verify_brokers "$BROKERS"
   apply_topics
+  if [ "$is_unbalanced" ]; then restore_leaders; fi
   check_backup_policy
   echo "All brokers are up to date."
   report_topics
   if [ "$STAGE_NEXT" ]; then log "The stage is complete. Next: $STAGE_NEXT"; fi
+}
+
+balances_leaders() { [[ $BROKERS = *' '* ]] && ! grep -qiE "KAFKA_AUTO_LEADER_REBALANCE_ENABLE: ['\"]?false" broker-*/docker-compose.yml; }
+
+# A restarted broker leads nothing until Kafka's next check, which runs every five minutes (leader.imbalance.check.interval.seconds).
+restore_leaders() {
+  (time_limit=$(at_most 180) call_node "$(instances id state=running | first)" elect_preferred_leaders) &> "$scratch/election" ||
+    log "Note: the preferred leader election failed ($(grep -v $'^\tat ' "$scratch/election" | tail -n 1))." \
+      "Kafka repeats it on its own, by default within five minutes."
 }
 
 # print_actions MISSING_BROKERS STEPS: scripts read these lines, so they come before any check that refuses the roll.

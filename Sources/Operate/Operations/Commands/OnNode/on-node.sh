@@ -39,11 +39,8 @@ elect_leaders() {
     broker_defaults --alter --delete-config $setting > /dev/null || { echo "$setting may still be enabled" && return 1; }
   else
     if have_leaders "$1"; then return; fi
-    local server settings
-    read -r server _ settings <<< "$BOOTSTRAP"
-    # The tool rejects the request.timeout.ms of older nodes. Ignore errors: it fails if any partition has no surviving replica.
-    tool sed /^request.timeout.ms=/d "${settings:-/dev/null}" < /dev/null | tool timeout 100 kafka-leader-election \
-      --bootstrap-server "$server" --admin.config /dev/stdin --election-type unclean --all-topic-partitions &> /dev/null || true
+    # Ignore errors: the tool fails if any partition has no surviving replica.
+    run_election kafka-leader-election --election-type unclean --all-topic-partitions &> /dev/null || true
   fi
   sleep 5
   have_leaders "$1" || { echo "some partitions have no leader" && return 1; }
@@ -51,6 +48,22 @@ elect_leaders() {
 
 # Like check_cluster, it succeeds even if it prints a problem.
 try_election() { elect_leaders "$1" || true; }
+
+elect_preferred_leaders() {
+  if [[ $RELEASE = 5.3.* ]]; then
+    run_election kafka-preferred-replica-election
+  else
+    run_election kafka-leader-election --election-type preferred --all-topic-partitions
+  fi
+}
+
+# run_election TOOL OPTION...: the tool rejects the request.timeout.ms of older nodes.
+run_election() {
+  local server settings
+  read -r server _ settings <<< "$BOOTSTRAP"
+  tool sed /^request.timeout.ms=/d "${settings:-/dev/null}" < /dev/null |
+    tool timeout 100 "$1" --bootstrap-server "$server" --admin.config /dev/stdin "${@:2}"
+}
 
 broker_defaults() { tool timeout 50 kafka-configs --bootstrap-server $BOOTSTRAP --entity-type brokers --entity-default "$@"; }
 
@@ -132,7 +145,9 @@ find_causes() {
   messages=$(
     # Docker commands would hang while Docker waits for the data volume.
     if systemctl -q is-active docker; then
-      for container in $(docker ps -a --format '{{.Names}}'); do docker logs --since 5m -n 500 "$container" 2>&1; done
+      for container in $(docker ps -a --format '{{.Names}}'); do
+        docker logs --since 5m -n 500 "$container" 2>&1 | sed "s|.*OutOfMemoryError|container $container: &|"
+      done
     fi
     journalctl -b -t kafka-node -n 20 -o cat
     # Docker resets OOMKilled when it restarts a container, but the kernel's message stays (mm/oom_kill.c).
@@ -144,7 +159,7 @@ find_causes() {
     s/.*chmod: .*kafka-data.*Operation not permitted.*/This instance lacks a fix, and cannot start. See: kafka-cloud-init help Operation not permitted/p
     s/.*No space left on device.*/No space left on a volume. Enlarge it./p
     s/.*Killed process [0-9]+ \(java\).*/Linux killed a Java process for lack of memory. Set a smaller heap or a larger instance.type, render, and run roll./p
-    s/.*OutOfMemoryError: (Java heap|GC overhead).*/A Java process ran out of heap. Set a larger heap, render, and run roll./p
+    s/^container ([^:]+): .*OutOfMemoryError: (Java heap|GC overhead).*/The container \1 ran out of heap. Raise services.\1.heap, render, and run roll./p
   " <<< "$messages" | sort -u
   { echo "$messages" && grep -hs '^failed: ' /run/kafka-node/steps/*; } | explain_pull_errors | sort -u
   heap=$(sed -n 's/.*failed to map \([0-9]*\) bytes.*/\1/p' <<< "$messages" | tail -n 1)
