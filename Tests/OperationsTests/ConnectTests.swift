@@ -140,4 +140,24 @@ import Testing
     #expect(outcome.errors.contains("no password for stranger"))
     #expect(outcome.errors.contains("no certificate for stranger"))
   }
+
+  @Test func `Spring's file has the login, the timeouts, and the certificates for the registry too`() throws {
+    let (scratch, functions) = try node("security: {}\n")
+    let outcome = try scratch.shell(
+      functions + Self.files + """
+        pack_client_files client SASL_SSL SCRAM-SHA-512 kafka.internal:9094 | tar -x
+        eval "$(sed -n "/^SPRING_SETTINGS=/,/'$/p; /^print_spring_settings/,/^}/p" output/shop/cluster.sh)"
+        print_spring_settings client.properties
+        """
+    )
+    let lines = outcome.output.split(separator: "\n")
+    #expect(
+      lines.allSatisfy { $0.hasPrefix("spring.kafka.") } && lines.count { $0.contains(".schema.registry.ssl.") } == 5
+    )
+    for text in [
+      "password=\"secret\"", "url=https://kafka.internal:8085", ".http.connect.timeout.ms=", "idempotence=true",
+    ] {
+      #expect(outcome.output.contains(text))
+    }
+  }
 }

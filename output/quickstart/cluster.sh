@@ -123,24 +123,82 @@ Java (kafka-clients):
 
     var config = new Properties();
     config.put("bootstrap.servers", "@SERVERS@");
+    config.put("request.timeout.ms", "10000");
+    config.put("socket.connection.setup.timeout.ms", "3000");
+    config.put("socket.connection.setup.timeout.max.ms", "5000");
+    config.put("metadata.max.age.ms", "10000");
+    config.put("acks", "all");
+    config.put("enable.idempotence", "true");
     var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
 
 Spring Boot, in application.properties:
 
     spring.kafka.bootstrap-servers=@SERVERS@
+    spring.kafka.properties.request.timeout.ms=10000
+    spring.kafka.properties.socket.connection.setup.timeout.ms=3000
+    spring.kafka.properties.socket.connection.setup.timeout.max.ms=5000
+    spring.kafka.properties.metadata.max.age.ms=10000
+    spring.kafka.properties.schema.registry.url=http://@HOST@:8081
+    spring.kafka.properties.http.connect.timeout.ms=3000
+    spring.kafka.properties.http.read.timeout.ms=15000
+    spring.kafka.producer.properties.acks=all
+    spring.kafka.producer.properties.enable.idempotence=true
 
 Python (confluent-kafka):
 
     from confluent_kafka import Producer
-    config = {}
-    config["bootstrap.servers"] = "@SERVERS@"
-    producer = Producer(config)
+    config = {
+        "bootstrap.servers": "@SERVERS@",
+        "socket.timeout.ms": "10000",
+        "socket.connection.setup.timeout.ms": "5000",
+        "topic.metadata.refresh.interval.ms": "10000",
+        "metadata.max.age.ms": "900000",
+        "socket.keepalive.enable": "true",
+    }
+    producer = Producer(config | {
+        "acks": "all",
+        "enable.idempotence": "true",
+        "request.timeout.ms": "10000",
+    })
 
 Node.js (@confluentinc/kafka-javascript):
 
     const { Kafka } = require("@confluentinc/kafka-javascript").KafkaJS;
     const config = {};
-    const producer = new Kafka().producer({ ...config, "bootstrap.servers": "@SERVERS@" });'
+    const producer = new Kafka().producer({ ...config, "bootstrap.servers": "@SERVERS@" });
+
+Avro in Java (kafka-avro-serializer, from packages.confluent.io/maven), after the Java example:
+
+    config.put("schema.registry.url", "http://@HOST@:8081");
+    config.put("http.connect.timeout.ms", "3000");
+    config.put("http.read.timeout.ms", "15000");
+    config.put("key.serializer", "org.apache.kafka.common.serialization.StringSerializer");
+    config.put("value.serializer", "io.confluent.kafka.serializers.KafkaAvroSerializer");
+    var avroProducer = new KafkaProducer<String, Object>(config);
+
+Avro in Spring Boot, in addition:
+
+    spring.kafka.producer.value-serializer=io.confluent.kafka.serializers.KafkaAvroSerializer
+    spring.kafka.consumer.value-deserializer=io.confluent.kafka.serializers.KafkaAvroDeserializer
+
+Avro in Python (confluent-kafka[avro] 2.16):
+
+    from confluent_kafka.schema_registry import SchemaRegistryClient
+    from confluent_kafka.schema_registry.avro import AvroSerializer
+    from confluent_kafka.serialization import MessageField, SerializationContext
+    registry = SchemaRegistryClient({
+        "url": "http://@HOST@:8081",
+        "timeout": 5,
+        "max.retries": 1,
+    })
+    serializer = AvroSerializer(registry, """{"type": "string"}""")
+    def send(topic, value, on_delivery):
+        producer.produce(topic, serializer(value, SerializationContext(topic, MessageField.VALUE)), on_delivery=on_delivery)
+
+  Create consumers from `config` too. Check the result of each write, and call flush() before a producer exits.
+Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
+partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.'
+SPRING_SETTINGS=''
 CLIENT_USERS=''
 CLIENT_PROTOCOL='PLAINTEXT'
 CLIENT_PORTS='9092'
@@ -1407,6 +1465,7 @@ classify_cluster() {
 
 is_launched() { [ "$cluster_state" = launched ]; }
 may_have_run() { [[ $cluster_state = launched || $cluster_state = doubtful ]]; }
+is_disputed() { [ "$ownership" = disputed ]; }
 is_new_cluster() { [ "$cluster_state" = new ]; }
 has_volumes_or_instances() { [ "$DATA_VOLUMES$INSTANCES" ]; }
 
@@ -1608,7 +1667,7 @@ mentions_any() { tr -cs 'A-Za-z0-9.-' '\n' | grep -xF -e "$1" > /dev/null; }
 remember_classification() {
   local volume brokers
   # Another cluster's instances say nothing about this one.
-  if [ "$ownership" = disputed ]; then return; fi
+  if is_disputed; then return; fi
   if [ -z "$CLUSTER_ID" ] && ! has_history && ! is_launched && ! is_new_cluster; then record_resource history found; fi
   case $cluster_state in
     launched) has_recorded_launch || remember_launch ;;
@@ -1620,7 +1679,7 @@ remember_classification() {
   esac
 }
 
-# Prints nothing unless a complete history, with the volumes and their snapshots, tells them from brokers that a draft has added since.
+# A draft may have added brokers since its volumes were prepared. Prints nothing unless a complete history accounts for every volume.
 brokers_that_had_volumes() {
   if ! has_complete_history || [[ -z $(recorded volume) || $(stray_volumes) ]]; then return; fi
   load_snapshots
@@ -1709,6 +1768,9 @@ is_own_placeholder() {
 # is_reserved_by_other HOST: for a host name that has the placeholder address.
 is_reserved_by_other() { ! may_have_run && load_zone_details && [ "$zone_name" ] && ! is_own_placeholder "$1"; }
 
+# With the user's own security groups, no tagged resource shows that another checkout of this cluster has written a placeholder.
+may_be_own_reservation() { [[ $SECURITY_GROUPS && -z $TRACKS_RESOURCES ]] && ! is_zone_of_neighbor; }
+
 # is_own_record HOST ADDRESS: whether no other cluster can have written this DNS record.
 is_own_record() {
   local others
@@ -1792,13 +1854,14 @@ load_cluster() {
   command_has stopped=yes || check_not_stopped
   choose_vpc
   classify_cluster
+  if is_disputed; then plan_dispute; fi
   command_has "trusts=$ownership" || confirm_ownership
   if command_has files=checked; then check_running_state; fi
 }
 
 confirm_ownership() {
   local lines="$ACCOUNT $REGION\\n"
-  if [ "$ownership" = disputed ]; then question_history && return; fi
+  if is_disputed; then plan_question "Is it your cluster?" none && return; fi
   if may_have_run; then lines+="up $BROKERS\\n"; fi
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
   if has_volumes_or_instances; then log "It has $({ instances id && volumes id; } | xargs). Once you confirm it, this directory can also delete them."; fi
@@ -1814,12 +1877,12 @@ confirm_ownership() {
   fi
 }
 
-question_history() {
-  local network
-  network=$(recorded 'vpc security-group' | xargs)
-  plan_step "This may be ANOTHER TEAM'S cluster named $CLUSTER. Its instances $(instances id | xargs) in $(instances vpc | sort -u | xargs) have other" \
-    "host names or another network than this directory has launched: $(nodes host | xargs)${network:+, with $network}."
-  plan_question "Is it your cluster?" none
+plan_dispute() {
+  local difference
+  difference="do not have the host names $(nodes host | xargs)"
+  if runs_in_other_network; then difference="are not in $(recorded 'vpc security-group' | xargs | sed 's/ / or /g'), as launched-in says"; fi
+  plan_step "Warning: this may be ANOTHER TEAM'S cluster named $CLUSTER. Its instances $(instances id | xargs) $difference." \
+    "If it is yours, use the directory from which it was last launched."
 }
 
 # refuse_unrelated KIND NAME: a resource has one of the cluster's names, but not its tags. `delete` leaves it alone; other commands exit.
@@ -2449,7 +2512,7 @@ run_launch() {
     return
   fi
   log "Waiting for the brokers. A first boot takes several minutes."
-  wait_healthy '' start_blank_brokers
+  if [[ $blank_brokers = *' '* || $remaining_volumes ]]; then wait_healthy '' start_blank_brokers; else wait_healthy; fi
   wait_for_users
   verify_brokers "$missing"
   make_alarms
@@ -2571,7 +2634,6 @@ elect_without_held() {
 # A node holds back a blank broker while a partition with other replicas has no leader, and can't know that those are lost too.
 start_blank_brokers() {
   local instance output reason
-  [[ $blank_brokers = *' '* || $remaining_volumes ]] || return 0
   for instance in $(instances id state=running "broker=$blank_brokers"); do
     output=$(time_limit=$(at_most 300) call_node "$instance" start_without $blank_brokers 2>&1) || true
     if reason=$(grep -o 'broker .* may have more records' <<< "$output"); then log_once "The blank brokers wait, because $reason. Start it."; fi
@@ -2746,7 +2808,8 @@ check_hosted_zone() {
     if [ "$address" != "$PLACEHOLDER_ADDRESS" ]; then
       echo "warning: $host already resolves to $address. If another cluster uses that name, change nodes.host."
     elif is_reserved_by_other "$host"; then
-      echo "error: $(describe_reservation "$host")"
+      # Where the plan reserves the host names, it asks about this one.
+      { [[ $name = prepare || $NEEDS_OWN_GROUP ]] && may_be_own_reservation; } || echo "error: $(describe_reservation "$host")"
     fi
   done
 }
@@ -2858,6 +2921,8 @@ choose_vpc() {
 
 remember_vpc() {
   local vpc
+  # Recording another team's network would erase the contradiction.
+  if is_disputed; then return; fi
   vpc=$(find_vpc)
   if [[ -z $vpc || $vpc = "$(recorded vpc)" || ($INSTANCES && -z $(instances id "vpc=$vpc")) ]]; then return; fi
   forget_resources vpc
@@ -3315,6 +3380,8 @@ lacks_security_group() { [ "$RULES" ] && creates_pasted_group && [[ $1 != *"${se
 # Creates, updates and deletes the security group.
 # The group's ID, and the rows "PORT SOURCE [DESCRIPTION]" of the rules that the plan adds.
 security_group='' missing_rules=''
+# The groups that `delete` leaves to their other users.
+kept_security_groups=''
 
 check_network() { security_group=$(find_security_group); }
 
@@ -3389,7 +3456,7 @@ make_security_group() {
       --tag-specifications "$(tag_specification security-group Name "kafka-$CLUSTER")" --query GroupId)
     aws ec2 wait security-group-exists --group-ids "$security_group"
   fi
-  if [ "$security_group" ]; then record_resource security-group "$security_group"; fi
+  if [ "$security_group" ] && ! is_disputed; then record_resource security-group "$security_group"; fi
   for source in $(planned_ids revoke ''); do ignore_error InvalidPermission.NotFound revoke_ssh "$security_group" "$source"; done
   while read -r port source description; do
     case $source in
@@ -3425,10 +3492,11 @@ plan_security_group_removal() {
   earlier=$(recorded security-group "id!=$security_group ${SECURITY_GROUPS//,/ }" | paste -sd , -)
   earlier=${earlier:+$(aws ec2 describe-security-groups --filters "Name=group-id,Values=$earlier" --query 'SecurityGroups[].[GroupId]')}
   for group in $security_group $earlier; do
+    if [[ $kept_security_groups = *"$group"* ]]; then continue; fi
     users=$(or_skip 'other users of the security group' other_users_of "$group" | xargs)
     if [ "$users" ]; then
-      plan_step "Keep the security group $group, which is also used by $users. Once it is free, run:" \
-        "aws ec2 delete-security-group --region $REGION --group-id $group"
+      plan_step "Keep the security group $group, which is also used by $users."
+      kept_security_groups+=" $group"
     else
       plan_action delete "$group" "Delete the security group $group."
     fi
@@ -3437,6 +3505,9 @@ plan_security_group_removal() {
 
 remove_security_groups() {
   local group
+  for group in $kept_security_groups; do
+    log "Once $group is free, and before another cluster gets this name, run: aws ec2 delete-security-group --region $REGION --group-id $group"
+  done
   for group in $(planned_ids delete sg- | grep -xE 'sg-[0-9a-f]+'); do
     if [ "$group" = "$security_group" ]; then
       PATIENCE=$(at_most 300) wait_until --advice "Detach it from all resources, and run this command again." try_security_group_deletion
@@ -4580,10 +4651,12 @@ review_paste() {
 
 # review_template DIRECTORY: checks the version that the next instance would get.
 review_template() {
-  local broker group template latest had_warnings=$has_warnings
+  local broker brokers group template latest had_warnings=$has_warnings
   broker=$(nodes broker "directory=$1" | first)
   # An instance of a shared launch template has no broker until it has attached a volume.
-  group=$({ instances group "broker=$broker None" group!=None && untagged group "broker=$broker None" group!=None && echo "$CLUSTER-$1"; } | first)
+  brokers=$broker
+  if [ "$IDENTITY" = volume ]; then brokers="$BROKERS None"; fi
+  group=$({ instances group "broker=$brokers" group!=None && untagged group "broker=$brokers" group!=None && echo "$CLUSTER-$1"; } | first)
   template=$(or_skip 'Auto Scaling groups' group_template "$group")
   has_warnings=''
   review_template_version "$1" "$broker" "${template:-$CLUSTER-$1 \$Latest}"
@@ -5062,9 +5135,8 @@ plan_takeover() {
   plan_question "Overwrite the DNS record $(node "$1" host)?"
 }
 
-# With the user's own security groups, no tagged resource shows that another checkout of this cluster has written the placeholder.
 plan_reserved_name() {
-  if [ -z "$SECURITY_GROUPS" ] || is_zone_of_neighbor; then fail "$(describe_reservation "$1")"; fi
+  may_be_own_reservation || fail "$(describe_reservation "$1")"
   plan_step "Use $1, which another cluster, or another checkout of this one, has reserved. A copy of that checkout's prepared-in avoids the question."
   plan_question "Were the host names reserved for this cluster?" none
   record_resource placeholder "$1" "$dns_zone"
@@ -5364,7 +5436,9 @@ run_connect() {
     local topic directory=secrets/$user
     topic=$(client_users topic "user=$user")
     save_client_files "$instance" "$user" "$directory" "$BOOTSTRAP_SERVERS"
-    echo "Logged in as $user. The client settings are in ${self%/*}/$directory: client.properties for Java, and kcat.conf for librdkafka clients."
+    (umask 077 && print_spring_settings "$directory/client.properties" | fill_in "$servers" "$user" > "$directory/spring.properties")
+    echo "Logged in as $user. The client settings are in ${self%/*}/$directory: client.properties for Java, spring.properties for Spring Boot," \
+      "and kcat.conf for librdkafka clients. Run your application in a copy of that directory. These files hold the credentials, so do not commit them."
     print_expiry "$user"
     printf 'To test them, copy that directory to a machine in the VPC and run:\n\n'
     if [ "$topic" = first ]; then echo "    kcat -F kcat.conf -t first -C -e"; else echo "    kcat -F kcat.conf -L"; fi
@@ -5374,7 +5448,17 @@ run_connect() {
   if [ "$ADVERTISED_FIELD" ]; then
     printf '\nThe examples use the addresses that port %s advertises. They can change when an instance is stopped or replaced.\n' "$ADVERTISED_PORT"
   fi
-  printf '%s\n' "${CLIENT_EXAMPLES//@SERVERS@/$servers}"
+  fill_in "$servers" "$user" <<< "$CLIENT_EXAMPLES"
+}
+
+# fill_in SERVERS USER
+fill_in() { sed "s|@SERVERS@|$1|g; s|@HOST@|${1%%:*}|g; s|@USER@|$2|g"; }
+
+# print_spring_settings CLIENT_PROPERTIES: the registry's client reads its TLS settings only under its own prefix.
+print_spring_settings() {
+  echo "$SPRING_SETTINGS"
+  sed '/^bootstrap[.]servers=/d; s|^|spring.kafka.properties.|' "$1"
+  if [[ $SPRING_SETTINGS = *=https://* ]]; then sed -n 's/^ssl[.]/spring.kafka.properties.schema.registry.&/p' "$1"; fi
 }
 
 # Prints the bootstrap servers of the listener that advertises the instances' addresses.
@@ -5423,7 +5507,7 @@ print_expiry() {
   for user; do
     file=secrets/$user/$user.pem
     end=$(openssl x509 -noout -enddate -in "$file" 2> /dev/null) || continue
-    renewal="To renew it, run $self connect $user. Then copy $user.pem again to the applications that use Schema Registry."
+    renewal="To renew it, run $self connect $user. Then copy secrets/$user again to the applications that use Schema Registry."
     if [ "$CLIENT_PROTOCOL" = SSL ]; then renewal="To renew it, run $self connect $user. Then copy its settings to the applications again."; fi
     if ! openssl x509 -noout -checkend 0 -in "$file" > /dev/null; then
       echo "Warning: The certificate of $user EXPIRED on ${end#*=}. $renewal"
@@ -6719,7 +6803,7 @@ are_restored_volumes_in_use() {
 ##   status 1 if the roll would be refused.
 ##   --new-image also moves the brokers to the latest AMI.
 run_roll() {
-  local steps missing replaced broker action
+  local steps missing replaced broker action is_unbalanced=''
   if has_option --new-image; then
     [ "$IMAGES" ] || usage_error "--new-image has no effect, because the profile sets instance.image."
     new_image=yes
@@ -6740,6 +6824,10 @@ run_roll() {
   plan_dns "$missing $replaced"
   plan_brokers "$steps"
   [ "$steps$missing" ] || plan_step "No broker needs a restart or a new instance."
+  if [[ $missing$(select_rows 'broker action' broker action!=grant <<< "$steps") ]] && balances_leaders; then
+    plan_step "At the end, return each partition to its preferred leader."
+    is_unbalanced=yes
+  fi
   plan_topic_changes
   if is_dry_run; then
     [ "$steps$missing" ] || echo "All brokers are up to date."
@@ -6766,10 +6854,20 @@ run_roll() {
   verify_deployment
   verify_brokers "$BROKERS"
   apply_topics
+  if [ "$is_unbalanced" ]; then restore_leaders; fi
   check_backup_policy
   echo "All brokers are up to date."
   report_topics
   if [ "$STAGE_NEXT" ]; then log "The stage is complete. Next: $STAGE_NEXT"; fi
+}
+
+balances_leaders() { [[ $BROKERS = *' '* ]] && ! grep -qiE "KAFKA_AUTO_LEADER_REBALANCE_ENABLE: ['\"]?false" broker-*/docker-compose.yml; }
+
+# A restarted broker leads nothing until Kafka's next check, which runs every five minutes (leader.imbalance.check.interval.seconds).
+restore_leaders() {
+  (time_limit=$(at_most 180) call_node "$(instances id state=running | first)" elect_preferred_leaders) &> "$scratch/election" ||
+    log "Note: the preferred leader election failed ($(grep -v $'^\tat ' "$scratch/election" | tail -n 1))." \
+      "Kafka repeats it on its own, by default within five minutes."
 }
 
 # print_actions MISSING_BROKERS STEPS: scripts read these lines, so they come before any check that refuses the roll.
@@ -7117,7 +7215,7 @@ run_delete() {
     echo "Deleted $CLUSTER and its volumes."
     [ "$NEEDS_DATA" ] || log "To launch an empty cluster with the same profile, keep this directory, and run $self launch."
     log "To start from new files, move the directory $PWD away, and render. While snapshots remain, launch then needs --yes --blank-volumes."
-    has_option --no-snapshot || log "Do not delete it or the profile: restoring the final snapshots needs both."
+    has_option --no-snapshot || log "Keep the profile and that directory, even if you move it: restoring the final snapshots needs both."
   elif [ "$(restore_volumes id "broker=$BROKERS" "broker!=$(volumes broker)")" ]; then
     echo "Deleted $CLUSTER. Its data volumes are kept, but launch does not use those that are set aside. To list them, run $self restore."
   else
@@ -7581,11 +7679,8 @@ elect_leaders() {
     broker_defaults --alter --delete-config $setting > /dev/null || { echo "$setting may still be enabled" && return 1; }
   else
     if have_leaders "$1"; then return; fi
-    local server settings
-    read -r server _ settings <<< "$BOOTSTRAP"
-    # The tool rejects the request.timeout.ms of older nodes. Ignore errors: it fails if any partition has no surviving replica.
-    tool sed /^request.timeout.ms=/d "${settings:-/dev/null}" < /dev/null | tool timeout 100 kafka-leader-election \
-      --bootstrap-server "$server" --admin.config /dev/stdin --election-type unclean --all-topic-partitions &> /dev/null || true
+    # Ignore errors: the tool fails if any partition has no surviving replica.
+    run_election kafka-leader-election --election-type unclean --all-topic-partitions &> /dev/null || true
   fi
   sleep 5
   have_leaders "$1" || { echo "some partitions have no leader" && return 1; }
@@ -7593,6 +7688,22 @@ elect_leaders() {
 
 # Like check_cluster, it succeeds even if it prints a problem.
 try_election() { elect_leaders "$1" || true; }
+
+elect_preferred_leaders() {
+  if [[ $RELEASE = 5.3.* ]]; then
+    run_election kafka-preferred-replica-election
+  else
+    run_election kafka-leader-election --election-type preferred --all-topic-partitions
+  fi
+}
+
+# run_election TOOL OPTION...: the tool rejects the request.timeout.ms of older nodes.
+run_election() {
+  local server settings
+  read -r server _ settings <<< "$BOOTSTRAP"
+  tool sed /^request.timeout.ms=/d "${settings:-/dev/null}" < /dev/null |
+    tool timeout 100 "$1" --bootstrap-server "$server" --admin.config /dev/stdin "${@:2}"
+}
 
 broker_defaults() { tool timeout 50 kafka-configs --bootstrap-server $BOOTSTRAP --entity-type brokers --entity-default "$@"; }
 
@@ -7674,7 +7785,9 @@ find_causes() {
   messages=$(
     # Docker commands would hang while Docker waits for the data volume.
     if systemctl -q is-active docker; then
-      for container in $(docker ps -a --format '{{.Names}}'); do docker logs --since 5m -n 500 "$container" 2>&1; done
+      for container in $(docker ps -a --format '{{.Names}}'); do
+        docker logs --since 5m -n 500 "$container" 2>&1 | sed "s|.*OutOfMemoryError|container $container: &|"
+      done
     fi
     journalctl -b -t kafka-node -n 20 -o cat
     # Docker resets OOMKilled when it restarts a container, but the kernel's message stays (mm/oom_kill.c).
@@ -7686,7 +7799,7 @@ find_causes() {
     s/.*chmod: .*kafka-data.*Operation not permitted.*/This instance lacks a fix, and cannot start. See: kafka-cloud-init help Operation not permitted/p
     s/.*No space left on device.*/No space left on a volume. Enlarge it./p
     s/.*Killed process [0-9]+ \(java\).*/Linux killed a Java process for lack of memory. Set a smaller heap or a larger instance.type, render, and run roll./p
-    s/.*OutOfMemoryError: (Java heap|GC overhead).*/A Java process ran out of heap. Set a larger heap, render, and run roll./p
+    s/^container ([^:]+): .*OutOfMemoryError: (Java heap|GC overhead).*/The container \1 ran out of heap. Raise services.\1.heap, render, and run roll./p
   " <<< "$messages" | sort -u
   { echo "$messages" && grep -hs '^failed: ' /run/kafka-node/steps/*; } | explain_pull_errors | sort -u
   heap=$(sed -n 's/.*failed to map \([0-9]*\) bytes.*/\1/p' <<< "$messages" | tail -n 1)

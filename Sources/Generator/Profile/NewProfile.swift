@@ -274,8 +274,9 @@ package struct NewProfile: Sendable {
     if users.isEmpty { return YAMLNode(.mapping(Mapping())) }
     let users = users.map { name -> Mapping.Entry in
       let prefix = YAMLNode.string("\(name)-")
+      // Kafka Streams needs `Delete` to purge its repartition topics, which have no retention.
       let topics: YAMLNode = [
-        "topic": prefix, "prefix": true, "operations": ["Create", "DescribeConfigs", "Read", "Write"],
+        "topic": prefix, "prefix": true, "operations": ["Create", "Delete", "DescribeConfigs", "Read", "Write"],
       ]
       let acls = [topics, ["group": prefix, "prefix": true], ["transactional_id": prefix, "prefix": true]]
       return .init(key: name, value: YAMLNode(.sequence(acls.map(\.inFlow))))

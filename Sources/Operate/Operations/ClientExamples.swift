@@ -5,6 +5,8 @@ import Services
 import Text
 
 /// The client code that `cluster.sh connect` prints, with `@SERVERS@` in place of the bootstrap servers.
+///
+/// `@HOST@` stands for the address of the first, and `@USER@` for the user.
 enum ClientExamples {
   /// The client listener, if it advertises addresses that must be looked up in EC2.
   ///
@@ -25,34 +27,57 @@ enum ClientExamples {
     return fields.first { listener.advertises($0.0) }.map { (listener.port.value, $0.1) }
   }
 
+  private typealias Example = (title: String, lines: [String])
+
   static func text(of cluster: Cluster) -> String {
+    librdkafkaNote(for: cluster)
+      + (producers(of: cluster) + avro(of: cluster)).map { example in
+        "\n\(example.title):\n" + example.lines.map { "\n    \($0)" }.joined()
+      }.joined(separator: "\n")
+      + (cluster.rejectsCurrentSerializers ? "\n\n\(ApplicationSettings.oldRegistryAdvice)" : "")
+        + """
+
+
+          Create consumers from `config` too. Check the result of each write, and call flush() before a producer exits.
+        Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
+        partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.
+        """
+  }
+
+  /// Spring Boot's properties, apart from TLS and the login.
+  static func springSettings(of cluster: Cluster) -> [String] {
+    ["spring.kafka.bootstrap-servers=@SERVERS@"]
+      + (ApplicationSettings.java + javaRegistry(of: cluster)).map { "spring.kafka.properties.\($0)=\($1)" }
+      + ApplicationSettings.javaProducer.map { "spring.kafka.producer.properties.\($0)=\($1)" }
+  }
+
+  private static func producers(of cluster: Cluster) -> [Example] {
     let hasFiles = !ClusterScript.clientUsers(of: cluster).isEmpty
-    let spring =
+    let servers: [ApplicationSettings.Setting] = [("bootstrap.servers", "@SERVERS@")]
+
+    var java = ["var config = new Properties();"]
+    if hasFiles { java.append(#"config.load(new FileReader("client.properties"));"#) }
+    java += javaLines(servers + ApplicationSettings.java + ApplicationSettings.javaProducer)
+    java.append("var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());")
+
+    var python = ["from confluent_kafka import Producer"]
+    python +=
       hasFiles
-      ? "Spring Boot. Copy client.properties into application.properties, prefix each line with `spring.kafka.properties.`, and add"
-      : "Spring Boot, in application.properties"
-    let java = hasFiles ? #"config.load(new FileReader("client.properties"));"# : nil
-    let python = hasFiles ? #"dict(line.strip().split("=", 1) for line in open("kcat.conf"))"# : "{}"
+      ? [#"config = dict(line.strip().split("=", 1) for line in open("kcat.conf"))"#, "config |= {"] : ["config = {"]
+    python += pythonLines(servers + ApplicationSettings.librdkafka) + ["}", "producer = Producer(config | {"]
+    python += pythonLines(ApplicationSettings.librdkafkaProducer) + ["})"]
+
     let node =
       hasFiles
       ? #"Object.fromEntries(require("fs").readFileSync("kcat.conf", "utf8").trim().split("\n").map(line => line.split(/=(.*)/, 2)))"#
       : "{}"
-    let examples: [(title: String, lines: [String?])] = [
+    return [
+      ("Java (kafka-clients)", java),
       (
-        "Java (kafka-clients)",
-        [
-          "var config = new Properties();", java, #"config.put("bootstrap.servers", "@SERVERS@");"#,
-          "var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());",
-        ]
+        "Spring Boot, in application.properties",
+        hasFiles ? ["spring.config.import=file:spring.properties"] : springSettings(of: cluster)
       ),
-      (spring, ["spring.kafka.bootstrap-servers=@SERVERS@"]),
-      (
-        "Python (confluent-kafka)",
-        [
-          "from confluent_kafka import Producer", "config = \(python)", #"config["bootstrap.servers"] = "@SERVERS@""#,
-          "producer = Producer(config)",
-        ]
-      ),
+      ("Python (confluent-kafka)", python),
       (
         "Node.js (@confluentinc/kafka-javascript)",
         [
@@ -61,11 +86,73 @@ enum ClientExamples {
         ]
       ),
     ]
-    let registries = cluster.schemaRegistryURLs.map { "\nSchema Registry:\n\n    schema.registry.url=\($0)\n" } ?? ""
-    return registries + librdkafkaNote(for: cluster)
-      + examples.map { example in
-        "\n\(example.title):\n" + example.lines.compactMap(\.self).map { "\n    \($0)" }.joined()
-      }.joined(separator: "\n")
+  }
+
+  private static func avro(of cluster: Cluster) -> [Example] {
+    guard let urls = registryURLs(of: cluster) else { return [] }
+    let serializer = "io.confluent.kafka.serializers.KafkaAvroSerializer"
+    var java = javaRegistry(of: cluster)
+    var python = pythonLines([("url", cluster.rejectsCurrentSerializers ? String(urls.prefix(before: ",")) : urls)])
+    if !cluster.rejectsCurrentSerializers {
+      python += ApplicationSettings.pythonRegistry.map { "    \"\($0)\": \($1)," }
+    }
+    if cluster.isFullySecured {
+      for (store, file) in [("truststore", "ca.pem"), ("keystore", "@USER@.pem")] {
+        java += [("schema.registry.ssl.\(store).type", "PEM"), ("schema.registry.ssl.\(store).location", file)]
+      }
+      python += pythonLines([
+        ("ssl.ca.location", "ca.pem"), ("ssl.certificate.location", "@USER@.pem"), ("ssl.key.location", "@USER@.pem"),
+      ])
+    }
+    java += [
+      ("key.serializer", "org.apache.kafka.common.serialization.StringSerializer"), ("value.serializer", serializer),
+    ]
+    let imports = [
+      "from confluent_kafka.schema_registry import SchemaRegistryClient",
+      "from confluent_kafka.schema_registry.avro import AvroSerializer",
+      "from confluent_kafka.serialization import MessageField, SerializationContext",
+    ]
+    return [
+      (
+        "Avro in Java (kafka-avro-serializer, from packages.confluent.io/maven), after the Java example",
+        javaLines(java) + ["var avroProducer = new KafkaProducer<String, Object>(config);"]
+      ),
+      (
+        "Avro in Spring Boot, in addition",
+        [
+          "spring.kafka.producer.value-serializer=\(serializer)",
+          "spring.kafka.consumer.value-deserializer=io.confluent.kafka.serializers.KafkaAvroDeserializer",
+        ]
+      ),
+      (
+        "Avro in Python (confluent-kafka[avro] \(cluster.rejectsCurrentSerializers ? "2.6.1" : "2.16"))",
+        imports + ["registry = SchemaRegistryClient({"] + python + [
+          "})", #"serializer = AvroSerializer(registry, """{"type": "string"}""")"#,
+          "def send(topic, value, on_delivery):",
+          "    producer.produce(topic, serializer(value, SerializationContext(topic, MessageField.VALUE)), on_delivery=on_delivery)",
+        ]
+      ),
+    ]
+  }
+
+  /// Without host names, only a registry that runs on every node is certain to be at the first bootstrap address.
+  private static func registryURLs(of cluster: Cluster) -> String? {
+    if cluster.needsHostNames { return cluster.schemaRegistryURLs }
+    guard let registry = cluster.forwardedRegistry, registry.nodes.count == cluster.nodes.count, !cluster.isFullySecured
+    else { return nil }
+    return "\(registry.scheme)://@HOST@:\(registry.port)"
+  }
+
+  private static func javaRegistry(of cluster: Cluster) -> [ApplicationSettings.Setting] {
+    registryURLs(of: cluster).map { [("schema.registry.url", $0)] + ApplicationSettings.javaRegistry } ?? []
+  }
+
+  private static func javaLines(_ settings: [ApplicationSettings.Setting]) -> [String] {
+    settings.map { "config.put(\"\($0)\", \"\($1)\");" }
+  }
+
+  private static func pythonLines(_ settings: [ApplicationSettings.Setting]) -> [String] {
+    settings.map { "    \"\($0)\": \"\($1)\"," }
   }
 
   /// A paragraph about the clients that would reject a correct password, or an empty string if there are none.

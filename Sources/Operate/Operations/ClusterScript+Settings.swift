@@ -61,6 +61,7 @@ extension ClusterScript {
       ("ADVERTISED_PORT", ClientExamples.listenerWithAddresses(of: cluster).map { String($0.port) } ?? ""),
       ("ADVERTISED_FIELD", ClientExamples.listenerWithAddresses(of: cluster)?.field ?? ""),
       ("CLIENT_EXAMPLES", ClientExamples.text(of: cluster)),
+      ("SPRING_SETTINGS", cluster.isSecured ? ClientExamples.springSettings(of: cluster).joined(separator: "\n") : ""),
       ("CLIENT_USERS", clientUsers(of: cluster)),
       ("CLIENT_PROTOCOL", cluster.externalClientListener.securityProtocol.value.rawValue),
       ("CLIENT_PORTS", clientPorts.map { String($0) }.joined(separator: ",")),

@@ -40,32 +40,87 @@ BACKUP_ALARM_PARAMETER=''
 ADVERTISED_PORT=''
 ADVERTISED_FIELD=''
 CLIENT_EXAMPLES='
-Schema Registry:
-
-    schema.registry.url=http://kafka-1.example:8081,http://kafka-2.example:8081,http://kafka-3.example:8081
-
 Java (kafka-clients):
 
     var config = new Properties();
     config.put("bootstrap.servers", "@SERVERS@");
+    config.put("request.timeout.ms", "10000");
+    config.put("socket.connection.setup.timeout.ms", "3000");
+    config.put("socket.connection.setup.timeout.max.ms", "5000");
+    config.put("metadata.max.age.ms", "10000");
+    config.put("acks", "all");
+    config.put("enable.idempotence", "true");
     var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
 
 Spring Boot, in application.properties:
 
     spring.kafka.bootstrap-servers=@SERVERS@
+    spring.kafka.properties.request.timeout.ms=10000
+    spring.kafka.properties.socket.connection.setup.timeout.ms=3000
+    spring.kafka.properties.socket.connection.setup.timeout.max.ms=5000
+    spring.kafka.properties.metadata.max.age.ms=10000
+    spring.kafka.properties.schema.registry.url=http://kafka-1.example:8081,http://kafka-2.example:8081,http://kafka-3.example:8081
+    spring.kafka.properties.http.connect.timeout.ms=3000
+    spring.kafka.properties.http.read.timeout.ms=15000
+    spring.kafka.producer.properties.acks=all
+    spring.kafka.producer.properties.enable.idempotence=true
 
 Python (confluent-kafka):
 
     from confluent_kafka import Producer
-    config = {}
-    config["bootstrap.servers"] = "@SERVERS@"
-    producer = Producer(config)
+    config = {
+        "bootstrap.servers": "@SERVERS@",
+        "socket.timeout.ms": "10000",
+        "socket.connection.setup.timeout.ms": "5000",
+        "topic.metadata.refresh.interval.ms": "10000",
+        "metadata.max.age.ms": "900000",
+        "socket.keepalive.enable": "true",
+    }
+    producer = Producer(config | {
+        "acks": "all",
+        "enable.idempotence": "true",
+        "request.timeout.ms": "10000",
+    })
 
 Node.js (@confluentinc/kafka-javascript):
 
     const { Kafka } = require("@confluentinc/kafka-javascript").KafkaJS;
     const config = {};
-    const producer = new Kafka().producer({ ...config, "bootstrap.servers": "@SERVERS@" });'
+    const producer = new Kafka().producer({ ...config, "bootstrap.servers": "@SERVERS@" });
+
+Avro in Java (kafka-avro-serializer, from packages.confluent.io/maven), after the Java example:
+
+    config.put("schema.registry.url", "http://kafka-1.example:8081,http://kafka-2.example:8081,http://kafka-3.example:8081");
+    config.put("http.connect.timeout.ms", "3000");
+    config.put("http.read.timeout.ms", "15000");
+    config.put("key.serializer", "org.apache.kafka.common.serialization.StringSerializer");
+    config.put("value.serializer", "io.confluent.kafka.serializers.KafkaAvroSerializer");
+    var avroProducer = new KafkaProducer<String, Object>(config);
+
+Avro in Spring Boot, in addition:
+
+    spring.kafka.producer.value-serializer=io.confluent.kafka.serializers.KafkaAvroSerializer
+    spring.kafka.consumer.value-deserializer=io.confluent.kafka.serializers.KafkaAvroDeserializer
+
+Avro in Python (confluent-kafka[avro] 2.6.1):
+
+    from confluent_kafka.schema_registry import SchemaRegistryClient
+    from confluent_kafka.schema_registry.avro import AvroSerializer
+    from confluent_kafka.serialization import MessageField, SerializationContext
+    registry = SchemaRegistryClient({
+        "url": "http://kafka-1.example:8081",
+    })
+    serializer = AvroSerializer(registry, """{"type": "string"}""")
+    def send(topic, value, on_delivery):
+        producer.produce(topic, serializer(value, SerializationContext(topic, MessageField.VALUE)), on_delivery=on_delivery)
+
+This Schema Registry rejects current Avro serializers with `Unrecognized field: schemaType`. Use kafka-avro-serializer 7.9 in Java.
+In Python, use confluent-kafka 2.6.1, which accepts only one URL and no timeout.
+
+  Create consumers from `config` too. Check the result of each write, and call flush() before a producer exits.
+Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
+partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.'
+SPRING_SETTINGS=''
 CLIENT_USERS=''
 CLIENT_PROTOCOL='PLAINTEXT'
 CLIENT_PORTS='9092'

@@ -43,10 +43,6 @@ BACKUP_ALARM_PARAMETER=''
 ADVERTISED_PORT=''
 ADVERTISED_FIELD=''
 CLIENT_EXAMPLES='
-Schema Registry:
-
-    schema.registry.url=https://kafka-1.example.internal:8085,https://kafka-2.example.internal:8085,https://kafka-3.example.internal:8085
-
 kcat and the Python and Node.js clients need librdkafka 2.6.1 or later for SCRAM with Kafka 4.3. Older versions, as in
 Debian 12 and Ubuntu 24.04, report "invalid credentials" for a correct password. Check with kcat -V. To upgrade, install
 librdkafka1 from the Confluent APT repository, or get the client from Homebrew, PyPI or npm.
@@ -56,24 +52,90 @@ Java (kafka-clients):
     var config = new Properties();
     config.load(new FileReader("client.properties"));
     config.put("bootstrap.servers", "@SERVERS@");
+    config.put("request.timeout.ms", "10000");
+    config.put("socket.connection.setup.timeout.ms", "3000");
+    config.put("socket.connection.setup.timeout.max.ms", "5000");
+    config.put("metadata.max.age.ms", "10000");
+    config.put("acks", "all");
+    config.put("enable.idempotence", "true");
     var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
 
-Spring Boot. Copy client.properties into application.properties, prefix each line with `spring.kafka.properties.`, and add:
+Spring Boot, in application.properties:
 
-    spring.kafka.bootstrap-servers=@SERVERS@
+    spring.config.import=file:spring.properties
 
 Python (confluent-kafka):
 
     from confluent_kafka import Producer
     config = dict(line.strip().split("=", 1) for line in open("kcat.conf"))
-    config["bootstrap.servers"] = "@SERVERS@"
-    producer = Producer(config)
+    config |= {
+        "bootstrap.servers": "@SERVERS@",
+        "socket.timeout.ms": "10000",
+        "socket.connection.setup.timeout.ms": "5000",
+        "topic.metadata.refresh.interval.ms": "10000",
+        "metadata.max.age.ms": "900000",
+        "socket.keepalive.enable": "true",
+    }
+    producer = Producer(config | {
+        "acks": "all",
+        "enable.idempotence": "true",
+        "request.timeout.ms": "10000",
+    })
 
 Node.js (@confluentinc/kafka-javascript):
 
     const { Kafka } = require("@confluentinc/kafka-javascript").KafkaJS;
     const config = Object.fromEntries(require("fs").readFileSync("kcat.conf", "utf8").trim().split("\n").map(line => line.split(/=(.*)/, 2)));
-    const producer = new Kafka().producer({ ...config, "bootstrap.servers": "@SERVERS@" });'
+    const producer = new Kafka().producer({ ...config, "bootstrap.servers": "@SERVERS@" });
+
+Avro in Java (kafka-avro-serializer, from packages.confluent.io/maven), after the Java example:
+
+    config.put("schema.registry.url", "https://kafka-1.example.internal:8085,https://kafka-2.example.internal:8085,https://kafka-3.example.internal:8085");
+    config.put("http.connect.timeout.ms", "3000");
+    config.put("http.read.timeout.ms", "15000");
+    config.put("schema.registry.ssl.truststore.type", "PEM");
+    config.put("schema.registry.ssl.truststore.location", "ca.pem");
+    config.put("schema.registry.ssl.keystore.type", "PEM");
+    config.put("schema.registry.ssl.keystore.location", "@USER@.pem");
+    config.put("key.serializer", "org.apache.kafka.common.serialization.StringSerializer");
+    config.put("value.serializer", "io.confluent.kafka.serializers.KafkaAvroSerializer");
+    var avroProducer = new KafkaProducer<String, Object>(config);
+
+Avro in Spring Boot, in addition:
+
+    spring.kafka.producer.value-serializer=io.confluent.kafka.serializers.KafkaAvroSerializer
+    spring.kafka.consumer.value-deserializer=io.confluent.kafka.serializers.KafkaAvroDeserializer
+
+Avro in Python (confluent-kafka[avro] 2.16):
+
+    from confluent_kafka.schema_registry import SchemaRegistryClient
+    from confluent_kafka.schema_registry.avro import AvroSerializer
+    from confluent_kafka.serialization import MessageField, SerializationContext
+    registry = SchemaRegistryClient({
+        "url": "https://kafka-1.example.internal:8085,https://kafka-2.example.internal:8085,https://kafka-3.example.internal:8085",
+        "timeout": 5,
+        "max.retries": 1,
+        "ssl.ca.location": "ca.pem",
+        "ssl.certificate.location": "@USER@.pem",
+        "ssl.key.location": "@USER@.pem",
+    })
+    serializer = AvroSerializer(registry, """{"type": "string"}""")
+    def send(topic, value, on_delivery):
+        producer.produce(topic, serializer(value, SerializationContext(topic, MessageField.VALUE)), on_delivery=on_delivery)
+
+  Create consumers from `config` too. Check the result of each write, and call flush() before a producer exits.
+Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
+partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.'
+SPRING_SETTINGS='spring.kafka.bootstrap-servers=@SERVERS@
+spring.kafka.properties.request.timeout.ms=10000
+spring.kafka.properties.socket.connection.setup.timeout.ms=3000
+spring.kafka.properties.socket.connection.setup.timeout.max.ms=5000
+spring.kafka.properties.metadata.max.age.ms=10000
+spring.kafka.properties.schema.registry.url=https://kafka-1.example.internal:8085,https://kafka-2.example.internal:8085,https://kafka-3.example.internal:8085
+spring.kafka.properties.http.connect.timeout.ms=3000
+spring.kafka.properties.http.read.timeout.ms=15000
+spring.kafka.producer.properties.acks=all
+spring.kafka.producer.properties.enable.idempotence=true'
 CLIENT_USERS='client first'
 CLIENT_PROTOCOL='SASL_SSL'
 CLIENT_PORTS='9094'

@@ -41,24 +41,52 @@ Java (kafka-clients):
     var config = new Properties();
     config.load(new FileReader("client.properties"));
     config.put("bootstrap.servers", "@SERVERS@");
+    config.put("request.timeout.ms", "10000");
+    config.put("socket.connection.setup.timeout.ms", "3000");
+    config.put("socket.connection.setup.timeout.max.ms", "5000");
+    config.put("metadata.max.age.ms", "10000");
+    config.put("acks", "all");
+    config.put("enable.idempotence", "true");
     var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
 
-Spring Boot. Copy client.properties into application.properties, prefix each line with `spring.kafka.properties.`, and add:
+Spring Boot, in application.properties:
 
-    spring.kafka.bootstrap-servers=@SERVERS@
+    spring.config.import=file:spring.properties
 
 Python (confluent-kafka):
 
     from confluent_kafka import Producer
     config = dict(line.strip().split("=", 1) for line in open("kcat.conf"))
-    config["bootstrap.servers"] = "@SERVERS@"
-    producer = Producer(config)
+    config |= {
+        "bootstrap.servers": "@SERVERS@",
+        "socket.timeout.ms": "10000",
+        "socket.connection.setup.timeout.ms": "5000",
+        "topic.metadata.refresh.interval.ms": "10000",
+        "metadata.max.age.ms": "900000",
+        "socket.keepalive.enable": "true",
+    }
+    producer = Producer(config | {
+        "acks": "all",
+        "enable.idempotence": "true",
+        "request.timeout.ms": "10000",
+    })
 
 Node.js (@confluentinc/kafka-javascript):
 
     const { Kafka } = require("@confluentinc/kafka-javascript").KafkaJS;
     const config = Object.fromEntries(require("fs").readFileSync("kcat.conf", "utf8").trim().split("\n").map(line => line.split(/=(.*)/, 2)));
-    const producer = new Kafka().producer({ ...config, "bootstrap.servers": "@SERVERS@" });'
+    const producer = new Kafka().producer({ ...config, "bootstrap.servers": "@SERVERS@" });
+
+  Create consumers from `config` too. Check the result of each write, and call flush() before a producer exits.
+Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
+partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.'
+SPRING_SETTINGS='spring.kafka.bootstrap-servers=@SERVERS@
+spring.kafka.properties.request.timeout.ms=10000
+spring.kafka.properties.socket.connection.setup.timeout.ms=3000
+spring.kafka.properties.socket.connection.setup.timeout.max.ms=5000
+spring.kafka.properties.metadata.max.age.ms=10000
+spring.kafka.producer.properties.acks=all
+spring.kafka.producer.properties.enable.idempotence=true'
 CLIENT_USERS='orders -
 report -'
 CLIENT_PROTOCOL='SASL_SSL'

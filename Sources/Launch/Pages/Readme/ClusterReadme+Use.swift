@@ -38,11 +38,39 @@ extension ClusterReadme {
 
       \(servers)
 
-      \(cluster.schemaRegistryURLs.map { "An application's `schema.registry.url` lists every Schema Registry:\n\n    \($0)" } ?? "")
+      \(timeouts)
+
+      \(registries(cluster))
 
       \(creation) See \(Procedure.topics.citation) and \(Procedure.clientSettings.citation).
 
       \(tunnel(cluster))
+      """
+  }
+
+  private static func list(_ settings: [ApplicationSettings.Setting]) -> String {
+    settings.map { "`\($0)=\($1)`" }.joined(separator: ", ")
+  }
+
+  private static let timeouts: String = """
+    With these settings, a client recovers quickly from a dead node, and its automatic retries duplicate no record:
+
+    | Client | Settings | Also in producers |
+    | --- | --- | --- |
+    | Java | \(list(ApplicationSettings.java)) | \(list(ApplicationSettings.javaProducer)) |
+    | librdkafka | \(list(ApplicationSettings.librdkafka)) | \(list(ApplicationSettings.librdkafkaProducer)) |
+    """
+
+  private static func registries(_ cluster: Cluster) -> String {
+    let advice: String = cluster.rejectsCurrentSerializers ? ApplicationSettings.oldRegistryAdvice : ""
+    guard let urls = cluster.schemaRegistryURLs else { return advice }
+    return """
+      An application's `schema.registry.url` lists every Schema Registry:
+
+          \(urls)
+
+      So that a dead node doesn't block it for minutes, also set \(list(ApplicationSettings.javaRegistry)) in Java. \
+      \(advice.isEmpty ? "In Python, the list is named `url`; set \(list(ApplicationSettings.pythonRegistry))." : advice)
       """
   }
 
@@ -89,7 +117,7 @@ extension ClusterReadme {
       return "`security.users` in the profile is empty, so no application can connect yet."
     }
     return """
-      `connect` also saves the settings of user `\(user)` in `DIRECTORY/\(secrets)/\(user)`, which git ignores: `client.properties` for Java, and \
+      `connect` also saves the settings of user `\(user)` in `DIRECTORY/\(secrets)/\(user)`, which git ignores: `client.properties` for Java, `spring.properties` for Spring Boot, and \
       `kcat.conf` for kcat and other librdkafka clients. For another user, run `./cluster.sh connect USER`.
       """
   }

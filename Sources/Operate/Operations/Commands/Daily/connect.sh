@@ -20,7 +20,9 @@ run_connect() {
     local topic directory=secrets/$user
     topic=$(client_users topic "user=$user")
     save_client_files "$instance" "$user" "$directory" "$BOOTSTRAP_SERVERS"
-    echo "Logged in as $user. The client settings are in ${self%/*}/$directory: client.properties for Java, and kcat.conf for librdkafka clients."
+    (umask 077 && print_spring_settings "$directory/client.properties" | fill_in "$servers" "$user" > "$directory/spring.properties")
+    echo "Logged in as $user. The client settings are in ${self%/*}/$directory: client.properties for Java, spring.properties for Spring Boot," \
+      "and kcat.conf for librdkafka clients. Run your application in a copy of that directory. These files hold the credentials, so do not commit them."
     print_expiry "$user"
     printf 'To test them, copy that directory to a machine in the VPC and run:\n\n'
     if [ "$topic" = first ]; then echo "    kcat -F kcat.conf -t first -C -e"; else echo "    kcat -F kcat.conf -L"; fi
@@ -30,7 +32,17 @@ run_connect() {
   if [ "$ADVERTISED_FIELD" ]; then
     printf '\nThe examples use the addresses that port %s advertises. They can change when an instance is stopped or replaced.\n' "$ADVERTISED_PORT"
   fi
-  printf '%s\n' "${CLIENT_EXAMPLES//@SERVERS@/$servers}"
+  fill_in "$servers" "$user" <<< "$CLIENT_EXAMPLES"
+}
+
+# fill_in SERVERS USER
+fill_in() { sed "s|@SERVERS@|$1|g; s|@HOST@|${1%%:*}|g; s|@USER@|$2|g"; }
+
+# print_spring_settings CLIENT_PROPERTIES: the registry's client reads its TLS settings only under its own prefix.
+print_spring_settings() {
+  echo "$SPRING_SETTINGS"
+  sed '/^bootstrap[.]servers=/d; s|^|spring.kafka.properties.|' "$1"
+  if [[ $SPRING_SETTINGS = *=https://* ]]; then sed -n 's/^ssl[.]/spring.kafka.properties.schema.registry.&/p' "$1"; fi
 }
 
 # Prints the bootstrap servers of the listener that advertises the instances' addresses.

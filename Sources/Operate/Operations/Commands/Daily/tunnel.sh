@@ -49,7 +49,7 @@ prepare_client_files() (
   umask 077
   mkdir -p "$2"
   echo '*' > secrets/.gitignore
-  find "$saved/" -maxdepth 1 -type f -exec cp -f {} "$2" ';'
+  find "$saved/" -maxdepth 1 -type f ! -name spring.properties -exec cp -f {} "$2" ';'
   for file in kcat.conf client.properties; do sed "s/^bootstrap.servers=.*/bootstrap.servers=$TUNNEL_SERVERS/" "$saved/$file" > "$2/$file"; done
 )
 

@@ -37,7 +37,7 @@ print_expiry() {
   for user; do
     file=secrets/$user/$user.pem
     end=$(openssl x509 -noout -enddate -in "$file" 2> /dev/null) || continue
-    renewal="To renew it, run $self connect $user. Then copy $user.pem again to the applications that use Schema Registry."
+    renewal="To renew it, run $self connect $user. Then copy secrets/$user again to the applications that use Schema Registry."
     if [ "$CLIENT_PROTOCOL" = SSL ]; then renewal="To renew it, run $self connect $user. Then copy its settings to the applications again."; fi
     if ! openssl x509 -noout -checkend 0 -in "$file" > /dev/null; then
       echo "Warning: The certificate of $user EXPIRED on ${end#*=}. $renewal"
