@@ -22,7 +22,7 @@ PREFIX ?= /usr/local
 share = $(DESTDIR)$(PREFIX)/share
 
 .PHONY: render test slow-test test-all dist-test boot-test boot-tools release-test metrics-test fault-test full-test aws-test plain test-tools test-build \
-  build install dist lint format schema goldens tables kafka-runtime bench clean
+  build install dist lint format schema goldens tables kafka-runtime bench pause-bench clean
 
 render: plain ## render the shipped profiles into output/
 	$(plain) render $(profiles)
@@ -157,6 +157,9 @@ tables: test-build kafka-runtime ## regenerate the tables of broker properties, 
 bench: build ## run the benchmark
 	Scripts/install-packages bench
 	Benchmarks/run $(program)
+
+pause-bench: plain boot-tools kafka-runtime ## measure what applications see when a node dies (uses sudo; needs an idle host)
+	Tests/Harnesses/RealKafka/pauses all
 
 clean: ## remove all build products
 	rm -rf .build

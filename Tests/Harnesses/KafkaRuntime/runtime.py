@@ -37,6 +37,7 @@ TOOL_CLASSES = {
     "kafka-leader-election": "LeaderElectionCommand",
     "kafka-log-dirs": "LogDirsCommand",
     "kafka-metadata-quorum": "MetadataQuorumCommand",
+    "kafka-preferred-replica-election": "PreferredReplicaLeaderElectionCommand",
     "kafka-producer-perf-test": "ProducerPerformance",
     "kafka-reassign-partitions": "ReassignPartitionsCommand",
     "kafka-storage": "StorageTool",

@@ -55,6 +55,9 @@ class ConnectedWorkstation(Workstation):
         """The output of the last commands, also while they run."""
         return (self.directory / "printed").read_text(errors="replace")
 
+    def secrets(self, user: str) -> pathlib.Path:
+        return self.directory / "output/orders/secrets" / user
+
     def create_files(self) -> None:
         """Follows the tutorial up to the launch."""
         self.shell(manual.block("docs/tutorial.md", "init") + manual.block("docs/tutorial.md", "render"))

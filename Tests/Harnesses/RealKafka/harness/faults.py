@@ -12,6 +12,7 @@ from .asg import Account
 from .kafka import Client, answers
 from .lab import Lab
 from .machine import Failed, Machine
+from .network import SILENCE
 from .runner import scenario
 
 FAULTS = ["kill", "reboot", "cut", "frozen leader", "frozen controller", "replacement"]
@@ -35,8 +36,7 @@ def inject(fault: str, machine: Machine, seconds: int) -> None:
     elif fault == "reboot":
         machine.reboot()
     elif fault == "cut":
-        rules = "iptables -t mangle -{0} PREROUTING -i eth0 -j DROP && iptables -t mangle -{0} POSTROUTING -o eth0 -j DROP"
-        checks.expect(machine.out(f"{rules.format('A')} && sleep {seconds} && {rules.format('D')}"), "", "iptables")
+        checks.expect(machine.out(f"{SILENCE.format('A')} && sleep {seconds} && {SILENCE.format('D')}"), "", "iptables")
     else:
         containers = "broker" if fault == "frozen leader" else "zookeeper|controller"
         checks.signal(machine, "STOP", containers)

@@ -49,7 +49,7 @@ class MovingWorkstation(ConnectedWorkstation):
 
     def kafka(self, server: str | None, *words: object) -> list[str]:
         """Runs ../records against a plaintext server, or else as the cluster's user `client`."""
-        secrets = self.directory / "output/orders/secrets/client"
+        secrets = self.secrets("client")
         settings = {"bootstrap.servers": server} if server else dict(line.split("=", 1) for line in (secrets / "kcat.conf").read_text().splitlines())
         return json.loads(sh(checkout / ".build/python/bin/python", checkout / "Tests/Harnesses/RealKafka/records", json.dumps(settings), *words,
                              cwd=None if server else secrets))

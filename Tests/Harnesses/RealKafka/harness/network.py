@@ -11,6 +11,8 @@ SLOTS = 4
 # That of the shipped profiles.
 REGION = "ap-northeast-2"
 DOMAIN = f"{REGION}.compute.internal"
+# With A, a machine drops all packets, like a dead instance; D ends that. A killed machine would close its connections.
+SILENCE = "iptables -t mangle -{0} PREROUTING -i eth0 -j DROP && iptables -t mangle -{0} POSTROUTING -o eth0 -j DROP"
 
 
 def address(slot):

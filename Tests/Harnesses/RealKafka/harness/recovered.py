@@ -1,13 +1,12 @@
 """Accidents of the tutorial's cluster, and their procedures in docs/recover.md."""
 import time
 
-from . import checks, manual, tutorial
+from . import checks, manual, tutorial  # noqa: F401
 from .blank import HAS_STARTED, HELD
 from .checks import expect, expect_match
 from .connected import ConnectedWorkstation
 from .lab import Lab
 from .machine import Machine
-from .profile import settings
 from .runner import scenario
 
 
@@ -36,13 +35,6 @@ def expect_recovery(lab: Lab, user: ConnectedWorkstation) -> None:
         expect(machine.out("stat -c %a /data/kafka-data"), "700", "the mode of the data directory")
     expect(user.client.missing("payments", user.records), set(), "lost records")
     lab.note(f"all {len(user.records)} acknowledged records read back")
-
-
-@scenario("tutorial-records", "the tutorial's cluster is launched, and gets records", profile="orders", options=settings("delivery=[launch-template]"))
-def launch(lab: Lab) -> ConnectedWorkstation:
-    user = tutorial.launch(lab, ConnectedWorkstation(lab))
-    user.records += user.client.acknowledged(user.client.produce("payments", 300, keys=30), 300)[0]
-    return user
 
 
 @scenario("tutorial-election", "the last in-sync replica loses its volume; its next instance waits, and starts after `elect-leaders`", after="tutorial-records")

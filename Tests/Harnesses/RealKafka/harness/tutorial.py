@@ -2,19 +2,20 @@
 import re
 import time
 
-from . import checks, manual, security
+from . import checks, examples, manual, security
 from .checks import expect, expect_match
 from .connected import ConnectedWorkstation
 from .kafka import Client
 from .lab import Lab
-from .places import checkout, sh
+from .network import SILENCE
+from .places import sh
 from .procedures import expect_empty_account, writing
 from .profile import settings
 from .runner import scenario
 
 
 def client_of(user: ConnectedWorkstation, name: str) -> Client:
-    return Client(user.lab.profile.release, user.lab.profile.bootstrap, user.directory / f"output/orders/secrets/{name}/client.properties")
+    return Client(user.lab.profile.release, user.lab.profile.bootstrap, user.secrets(name) / "client.properties")
 
 
 def start_times(lab: Lab) -> dict[int, str]:
@@ -43,10 +44,11 @@ def launch(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
     user.create_files()
     with user.followed():
         expect_match(user.run("tutorial", "launch"), "^All brokers are up", "the launch")
-        expect_match(user.run("tutorial", "connect"), r"read it back.\nLogged in as client.*\nThe certificate of client is valid until", "the first record")
+        user.examples = user.run("tutorial", "connect")
+        expect_match(user.examples, r"read it back.\nLogged in as client.*\nThe certificate of client is valid until", "the first record")
         user.run("tutorial", "topic")
-        application = [checkout / ".build/python/bin/python", "-c", manual.block("docs/tutorial.md", "application")]
-        expect(sh(*application, cwd=user.directory / "output/orders/secrets/client"), "written\n", "the application's output")
+        application = [examples.PYTHON, "-c", manual.block("docs/tutorial.md", "application")]
+        expect(sh(*application, cwd=user.secrets("client")), "written\n", "the application's output")
         user.client, user.records = client_of(user, "client"), ["hello"]
         wrong = lab.folder / "wrong.properties"
         wrong.write_text(user.client.settings.read_text().replace('password="', 'password="wrong'))
@@ -57,6 +59,13 @@ def launch(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
             user.on_node(machine, "systemctl stop kafka-alarms.timer; kafka-node report")
     watched = user.api.aws("cloudwatch describe-alarms --alarm-names kafka-orders-broker-backups", "MetricAlarms[0].Dimensions[0].Value")
     expect(watched, user.api.aws("dlm get-lifecycle-policies", "Policies[].PolicyId"), "the policy of the backup alarm")
+    return user
+
+
+@scenario("tutorial-records", "the tutorial's cluster is launched, and gets records", profile="orders", options=settings("delivery=[launch-template]"))
+def launch_with_records(lab: Lab) -> ConnectedWorkstation:
+    user = launch(lab, ConnectedWorkstation(lab))
+    user.records += user.client.acknowledged(user.client.produce("payments", 300, keys=30), 300)[0]
     return user
 
 
@@ -103,6 +112,7 @@ def change_setting(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation
         user.edit("^broker:\n", f"services: {{broker: {{image: '{image}.amd64'}}}}\n{manual.block('docs/change.md', 'setting')}")
         expect_match(user.run("change", "roll-setting"), r"(^Broker \d: pulling .*\n){3}[\s\S]*restarting Kafka", "the roll")
     expect({machine.out("docker exec broker printenv KAFKA_LOG_RETENTION_HOURS") for machine in lab.machines}, {"720"}, "the new setting")
+    expect(("election failed" in user.printed, user.client.leaders("payments")), (False, {1, 2, 3}), "a failed election, and the leaders")
     return user
 
 
@@ -110,8 +120,9 @@ def change_setting(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation
 def lose_instance(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
     old = next(machine for machine in lab.machines if machine.node.id == 1)
     facts = checks.facts(old)
-    with writing(lab, user):
-        time.sleep(20)
+    with user.followed(), examples.running(lab, old, user.examples, user.secrets("client")) as probes:
+        since = time.time()
+        old.out(SILENCE.format("A"))
         # A machine that is off while its instance runs would be started again.
         old.shut_down = old.kill
         user.api.aws(f"autoscaling terminate-instance-in-auto-scaling-group --instance-id {old.instance_id} --no-should-decrement-desired-capacity")
@@ -119,6 +130,9 @@ def lose_instance(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
         new = lab.machines[-1]
         new.wait_for_boot()
         checks.wait_for_status(new, "^healthy$")
+        for probe in probes:
+            lab.note(f"{probe.topic}: the longest delay was {probe.longest_delay(since):.0f} s")
+    expect(user.client.missing("payments", user.records), set(), "lost records")
     expect(checks.facts(new), facts, "the volume's files")
     expect(new.out("docker exec broker printenv KAFKA_LOG_RETENTION_HOURS"), "720", "the new instance's setting")
     client_of(user, "shop").write("orders", 1)
