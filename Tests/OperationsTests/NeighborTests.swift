@@ -107,8 +107,14 @@ import Testing
       """
       rm -r output; draw --set 'nodes.host=kafka-{id}.staging.internal'
       for command in launch 'delete --yes'; do failed cluster $command | grep -o 'cannot verify'; done
+      fault 'ec2 describe-instance-attribute*userData*' 'An error occurred (UnauthorizedOperation)'
+      failed cluster stop --yes | grep -om 1 UnauthorizedOperation
+      rm lab/fail output/*/broker*/user-data.yaml; failed cluster delete --yes | grep -o 'cannot verify'
       """
     )
-    #expect(outcome.output == "cannot verify\ncannot verify\n", "\(outcome.errors)")
+    #expect(
+      outcome.output == "cannot verify\ncannot verify\nUnauthorizedOperation\ncannot verify\n",
+      "\(outcome.errors)"
+    )
   }
 }

@@ -135,7 +135,7 @@ has_security_group() {
 classify_ownership() {
   if has_deployed_from_here; then
     ownership=own
-    if [ -z "$CLUSTER_ID" ] && { runs_in_other_network || has_other_hosts; }; then ownership=disputed; fi
+    if [ -z "$CLUSTER_ID" ] && { runs_in_other_network || has_other_hosts or_skip 'the host names'; }; then ownership=disputed; fi
   elif [ -z "$DATA_VOLUMES$RESTORE_VOLUMES$INSTANCES" ]; then
     if was_prepared_elsewhere; then ownership=found; else ownership=own; fi
   elif has_other_hosts; then
@@ -200,12 +200,15 @@ has_own_hosts() {
   done 3<<< "$($table broker,id,zone broker!=None)"
 }
 
-# Whether the running cluster has none of the profile's host names, as when a copy has kept both the name and the ID.
+# has_other_hosts [WRAPPER...]: whether the running cluster has none of the profile's host names, as when a copy has kept both the name and
+# the ID. A denied request is fatal unless WRAPPER accepts it, which is right only if the history already shows the owner.
 has_other_hosts() {
-  local data
+  local data file
+  [ "$INSTANCES" ] || return
+  file=$(nodes directory | first)/user-data.yaml
   # Brokers that advertise their addresses have no host names in their user-data.
-  [ "$INSTANCES" ] && decode_files < "$(nodes directory | first)/user-data.yaml" | mentions_any "$(nodes host)" || return
-  data=$(or_skip 'the host names' user_data "$(instances id | first)" | decode_files) || exit
+  if [ -e "$file" ] && ! decode_files < "$file" | mentions_any "$(nodes host)"; then return 1; fi
+  data=$("$@" user_data "$(instances id | first)" | decode_files) || exit
   is_own_user_data <<< "$data" && ! mentions_any "$(nodes host)" <<< "$data" && ! runs_own_user_data
 }
 
