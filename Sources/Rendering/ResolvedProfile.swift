@@ -28,16 +28,20 @@ struct ResolvedProfile {
     )
   }
 
-  /// Warns if the previous render used `--upstream`, for a render that doesn't.
+  /// Reports that the previous render used `--upstream`, for a render that doesn't.
   ///
-  /// The nodes would lose the settings from the upstream compose file, such as retention.
+  /// The nodes would lose the settings from the upstream compose file, such as retention. A draft may drop them on purpose.
   func checkDroppedUpstream(into diagnostics: inout DiagnosticCollector) {
-    guard let name = state?.deployment?.manifest.settings["upstream"]?.mapping?["name"]?.scalar?.text else { return }
-    diagnostics.warning(
-      .upstreamGone,
-      "the previous render used `\(name)`; without `--upstream`, the nodes lose that file's settings",
-      at: cluster.location,
-      help: "pass the file again with `--upstream FILE`"
+    let previous: Deployment? = state?.deployment ?? state?.replacedDraft
+    guard let name = previous?.manifest.settings["upstream"]?.mapping?["name"]?.scalar?.text else { return }
+    diagnostics.append(
+      Diagnostic(
+        state?.isDraft == true ? .note : .warning,
+        .upstreamGone,
+        "the previous render used `\(name)`; without `--upstream`, the nodes lose that file's settings",
+        at: cluster.location,
+        help: "pass the file again with `--upstream FILE`"
+      )
     )
   }
 }

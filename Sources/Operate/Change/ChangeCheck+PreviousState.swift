@@ -99,10 +99,13 @@ extension ChangeCheck {
     let error = found.all.first { $0.severity == .error }
     guard error != nil || order.isStagePending || !order.steps.isEmpty else { return }
     UpgradeRoute(from: deployment, toNewer: cluster.release)?.report(isDraft: true, into: &diagnostics)
+    let consequence: String =
+      error.map { "be rejected for a running cluster: \($0.message)" } ?? "need several rollouts for a running cluster"
     diagnostics.note(
       .draftChange,
-      "`draft: true` allows this change, which would \(error == nil ? "need several rollouts" : "be rejected") for a running cluster",
-      at: error?.location ?? cluster.location
+      "`draft: true` allows this change, which would \(consequence)",
+      at: error?.location ?? cluster.location,
+      help: "if the cluster is running, don't deploy these files: undo the edit, render, and then delete `draft: true`"
     )
   }
 

@@ -45,18 +45,28 @@ import Testing
     }
   }
 
-  @Test func `one note names the key, and deleting the key changes nothing`() throws {
+  @Test func `one note names the key, the reason and the remedy, and deleting the key changes nothing`() throws {
     let scratch = try rendered()
     let errors = try render(Self.edits[0], in: scratch).errors.replacing("note: to fit EC2", with: "")
     #expect(
       errors.ranges(of: "note: `draft: true` allows this change").count == 1 && errors.ranges(of: "note:").count == 1
     )
+    #expect(errors.contains(/rejected for a running cluster: .*us-east-1a/) && errors.contains("delete `draft: true`"))
     #expect(!errors.contains("error:"))
     #expect(try !render(Self.edits[0] + ["broker.num.partitions=6"], in: scratch).errors.contains("draft"))
     try scratch.endDraft(of: "profiles/prod.yaml")
     let files = try scratch.tree("output")
     #expect(try render(Self.edits[0] + ["broker.num.partitions=6"], in: scratch).output.contains("nothing changes"))
     #expect(try scratch.tree("output") == files)
+  }
+
+  @Test func `dropping the upstream file gives a note, which passes a strict check`() throws {
+    let scratch = try Scratch(keepsDrafts: true)
+    try scratch.write("services: {broker: {image: 'confluentinc/cp-kafka:8.3.2'}}\n", to: "old.yml")
+    #expect(try scratch.run(["init", "orders", "--dev"]).status == 0)
+    #expect(try scratch.run(["render", "orders", "--upstream", "old.yml"]).status == 0)
+    let outcome = try scratch.run(["render", "orders", "--strict"])
+    #expect(outcome.status == 0 && outcome.errors.contains("note: the previous render used `old.yml`"))
   }
 
   @Test(arguments: ["launched-in", "terraform/.terraform.lock.hcl", "terraform/terraform.tfstate"])

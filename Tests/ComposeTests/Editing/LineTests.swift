@@ -145,6 +145,13 @@ import Testing
     #expect(!diagnostics.contains { $0.id == "other-port" })
   }
 
+  @Test func `the tunnel's port is never suggested to clients`() throws {
+    let text = Self.file("", "ports: ['19092:9092']")
+    let cluster = try cluster(Self.one("services: [broker]\nlisteners: [{name: CLIENT, port: 29092}]\ntunnel: {}"))
+    let found = edit(cluster, node: 0, upstream: MarkedText(text).source).diagnostics.first { $0.id == "other-port" }
+    #expect(found?.message.contains("must use port 29092") == true)
+  }
+
   @Test func `only the controller publishes the controller port`() throws {
     let file = try composed(
       profile(nodes: 3, release: "8.3.0", "services: [controller, broker]"),

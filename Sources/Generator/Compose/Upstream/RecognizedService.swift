@@ -139,9 +139,11 @@ struct RecognizedService {
   /// `hosts` are the host names that the file's services use to reach each other.
   func reportPublishedPorts(besides hosts: Set<String>, in cluster: Cluster, _ diagnostics: inout DiagnosticCollector) {
     guard let placed = cluster.placement(of: service) else { return }
+    // Only `cluster.sh tunnel` can use the tunnel's port.
+    let tunnelPort: String? = cluster.tunnelListener.map { String($0.port.value) }
     let own = ServiceEdit(placed, on: cluster.nodes[placed.firstIndex], in: cluster).ports.compactMap {
       PortMapping($0)
-    }
+    }.filter { $0.target != tunnelPort }
     let others = ports(in: cluster)
     for entry in entries {
       let listeners = listeners(of: entry, in: cluster).filter { !$0.isForControllers }
@@ -159,7 +161,7 @@ struct RecognizedService {
         guard let new = new?.published, !reachable.contains(where: { $0.published == published }) else { continue }
         let help =
           isForOthers
-          ? "update the clients, or add `listeners: [{name: CLIENT, port: \(published)}]` to the profile"
+          ? "update the clients, or change the profile's `listeners` to `[{name: CLIENT, port: \(published)}]`"
           : "update the clients, or set the port under `listeners` in the profile"
         diagnostics.warning(
           .otherPort,
