@@ -125,6 +125,7 @@ install: build ## install the program, its manual page, its completion scripts a
 	install -D $(program) $(DESTDIR)$(PREFIX)/bin/kafka-cloud-init
 	install -D -m 644 .build/kafka-cloud-init.1 $(share)/man/man1/kafka-cloud-init.1
 	install -D -m 644 -t $(share)/doc/kafka-cloud-init/docs docs/*.md
+	install -m 644 SECURITY.md $(share)/doc/kafka-cloud-init
 	install -d $(share)/bash-completion/completions $(share)/zsh/site-functions $(share)/fish/vendor_completions.d
 	$(program) completion bash > $(share)/bash-completion/completions/kafka-cloud-init
 	$(program) completion zsh > $(share)/zsh/site-functions/_kafka-cloud-init

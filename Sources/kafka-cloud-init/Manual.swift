@@ -5,8 +5,10 @@ import Text
 enum Manual {
   /// In the order in which a user needs them.
   static let pages: [ManualPage] = [
-    .tutorial, .concepts, .launch, .paste, .secure, .use, .monitor, .troubleshooting, .change, .services, .cloudConfig,
-    .upgrade, .recover, .move, .limits, .clusterSh, .byHand, .profile, .findings, .iam, .node, .testing, .oldReleases,
+    .tutorial, .concepts, .launch, .paste, .secure, .use, .monitor, .onCall, .troubleshooting, .change, .services,
+    .cloudConfig,
+    .upgrade, .recover, .restoreTopic, .move, .limits, .clusterSh, .byHand, .profile, .findings, .iam, .node, .testing,
+    .oldReleases,
   ]
 
   /// These pages repeat the tasks of others, or mention almost every word.
@@ -14,23 +16,42 @@ enum Manual {
     ManualPage.tutorial, .byHand, .profile, .findings, .iam, .node, .testing,
   ].map(\.name)
 
-  /// The titles that users look for by a word that is not in them.
+  /// The titles that users look for by everyday words, in the singular or plural.
   private static let titles: [String: [String]] = [
-    "Take over a hand-made broker": ["adopt", "existing", "import"],
-    "Copy topics from another Kafka": ["mirrormaker", "mirror-maker", "mm2"],
+    "3. Choose what is hard to change": ["region"],
     "Secure a cluster": ["security"],
+    "Log in to a node": ["login", "log in", "log on", "sign in", "ssh", "shell", "session manager"],
     "Change how long records are kept": ["retention"],
-    "Restore one topic": [
-      "deleted topic", "deleted topics", "topic deleted", "deleted a topic", "lost topic", "undelete",
+    "Connect an application": ["spring", "spring boot", "java", "python"],
+    "Connect from your machine": [
+      "laptop", "my laptop", "local", "locally", "localhost", "my machine", "own machine", "my computer", "workstation",
+      "tunnel",
+      "port forward", "port forwarding",
     ],
+    "CloudWatch alarms": ["alarm", "alert", "alerting", "notification"],
+    "An alarm has fired": ["alarm fired", "alarm firing", "pager", "paged", "incident", "outage", "emergency"],
+    "Silence an alarm": ["mute", "snooze", "mute alarm", "disable alarm"],
+    "Undo a change": ["roll back", "rollback", "revert"],
+    "My client can't connect": ["timeout"],
+    "`UnknownHostException`, `Failed to resolve`": ["dns"],
+    "Records are duplicated or out of order": ["ordering"],
+    "`OutOfMemoryError`, `Cannot allocate memory`, exit code 137": ["oom", "out of memory"],
+    "Add a user": ["acl", "add acl", "grant", "authorization", "access control"],
+    "Restart a broker": ["reboot"],
+    "More brokers": ["scale", "scale out"],
+    "A lost majority": ["two brokers down", "brokers down"],
+    "Restore one topic": ["deleted topic", "topic deleted", "deleted a topic", "lost topic", "undelete"],
+    "Take over a hand-made broker": ["adopt", "existing", "import", "takeover"],
+    "Copy topics from another Kafka": ["mirrormaker", "mirror maker", "mm2"],
   ]
 
   /// The sections that have the words, with the best first.
   static func sections(matching words: String, in page: ManualPage?) -> [ManualSection] {
     let sections: [ManualSection] = pages.flatMap(\.sections)
-    let matches: [ManualQuery.Match] = ranked(sections.compactMap(ManualQuery(words).match))
+    let query: ManualQuery = ManualQuery(words)
+    let matches: [ManualQuery.Match] = ranked(sections.compactMap(query.match))
     guard let page else {
-      let named: [ManualSection] = sections.filter { titles[$0.title]?.contains(words.lowercased()) == true }
+      let named: [ManualSection] = sections.filter { titles[$0.title]?.contains(where: query.isPhrase) == true }
       return named + matches.map(\.section).filter { $0.title != named.first?.title }
     }
     let own: [ManualQuery.Match] = matches.filter { $0.section.page == page.name }

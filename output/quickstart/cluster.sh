@@ -195,7 +195,8 @@ Avro in Python (confluent-kafka[avro] 2.16):
     def send(topic, value, on_delivery):
         producer.produce(topic, serializer(value, SerializationContext(topic, MessageField.VALUE)), on_delivery=on_delivery)
 
-  Create consumers from `config` too. Check the result of each write, and call flush() before a producer exits.
+Create consumers from `config` too, with a group.id, and in Java with deserializers.
+Check the result of each write, and call flush() before a producer exits.
 Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
 partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.'
 SPRING_SETTINGS=''
@@ -1577,7 +1578,7 @@ has_security_group() {
 classify_ownership() {
   if has_deployed_from_here; then
     ownership=own
-    if [ -z "$CLUSTER_ID" ] && { runs_in_other_network || has_other_hosts; }; then ownership=disputed; fi
+    if [ -z "$CLUSTER_ID" ] && { runs_in_other_network || has_other_hosts or_skip 'the host names'; }; then ownership=disputed; fi
   elif [ -z "$DATA_VOLUMES$RESTORE_VOLUMES$INSTANCES" ]; then
     if was_prepared_elsewhere; then ownership=found; else ownership=own; fi
   elif has_other_hosts; then
@@ -1642,12 +1643,15 @@ has_own_hosts() {
   done 3<<< "$($table broker,id,zone broker!=None)"
 }
 
-# Whether the running cluster has none of the profile's host names, as when a copy has kept both the name and the ID.
+# has_other_hosts [WRAPPER...]: whether the running cluster has none of the profile's host names, as when a copy has kept both the name and
+# the ID. A denied request is fatal unless WRAPPER accepts it, which is right only if the history already shows the owner.
 has_other_hosts() {
-  local data
+  local data file
+  [ "$INSTANCES" ] || return
+  file=$(nodes directory | first)/user-data.yaml
   # Brokers that advertise their addresses have no host names in their user-data.
-  [ "$INSTANCES" ] && decode_files < "$(nodes directory | first)/user-data.yaml" | mentions_any "$(nodes host)" || return
-  data=$(or_skip 'the host names' user_data "$(instances id | first)" | decode_files) || exit
+  if [ -e "$file" ] && ! decode_files < "$file" | mentions_any "$(nodes host)"; then return 1; fi
+  data=$("$@" user_data "$(instances id | first)" | decode_files) || exit
   is_own_user_data <<< "$data" && ! mentions_any "$(nodes host)" <<< "$data" && ! runs_own_user_data
 }
 
@@ -5137,7 +5141,7 @@ plan_takeover() {
 
 plan_reserved_name() {
   may_be_own_reservation || fail "$(describe_reservation "$1")"
-  plan_step "Use $1, which another cluster, or another checkout of this one, has reserved. A copy of that checkout's prepared-in avoids the question."
+  plan_step "Use $1, which another cluster, or another checkout of this one, has reserved. To skip the question, copy prepared-in from that checkout."
   plan_question "Were the host names reserved for this cluster?" none
   record_resource placeholder "$1" "$dns_zone"
 }
@@ -6517,6 +6521,7 @@ time='' fits='' requires='' sources='' restored='' outdated='' stale='' terminat
 ## restore [TIME] [--dry-run]
 ##   Restore all brokers from the last backup at or before TIME, such as 2026-12-21 or 2026-12-21T03:01 (UTC). Newer records are lost.
 ##   The current volumes are kept. A backup that does not fit the rendered files is refused. Without TIME, list the backups.
+##   To bring back only one topic, see docs/restore-topic.md instead.
 run_restore() {
   local strays saved
   local format='^20[0-9]{2}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])(T([01][0-9]|2[0-3])(:[0-5][0-9]){0,2}[.0-9]*(Z|[+]00:00)?)?$'
@@ -7013,7 +7018,7 @@ check_same_quorum() {
   if is_changing_quorum; then return; fi
   [ "$(sed 1,2d <<< "$2" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
     fail "roll cannot change the ZooKeeper servers or KRaft voters that broker $1 uses. Follow the steps that render printed" \
-      "(docs/upgrade.md)."
+      "(docs/old-releases.md)."
 }
 
 # Prints the quorum settings without ports, which `security` changes. A sole voter may change its host name, because no other voter uses it.
@@ -7214,7 +7219,7 @@ run_delete() {
     delete_data
     echo "Deleted $CLUSTER and its volumes."
     [ "$NEEDS_DATA" ] || log "To launch an empty cluster with the same profile, keep this directory, and run $self launch."
-    log "To start from new files, move the directory $PWD away, and render. While snapshots remain, launch then needs --yes --blank-volumes."
+    log "To start from new files, move the directory $PWD away, and render. If daily snapshots remain, the first launch then needs --yes --blank-volumes."
     has_option --no-snapshot || log "Keep the profile and that directory, even if you move it: restoring the final snapshots needs both."
   elif [ "$(restore_volumes id "broker=$BROKERS" "broker!=$(volumes broker)")" ]; then
     echo "Deleted $CLUSTER. Its data volumes are kept, but launch does not use those that are set aside. To list them, run $self restore."

@@ -35,14 +35,15 @@ enum ClientExamples {
         "\n\(example.title):\n" + example.lines.map { "\n    \($0)" }.joined()
       }.joined(separator: "\n")
       + (cluster.rejectsCurrentSerializers ? "\n\n\(ApplicationSettings.oldRegistryAdvice)" : "")
-        + """
-
-
-          Create consumers from `config` too. Check the result of each write, and call flush() before a producer exits.
-        Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
-        partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.
-        """
+      + "\n\n\(advice)"
   }
+
+  private static let advice: String = """
+    Create consumers from `config` too, with a group.id, and in Java with deserializers.
+    Check the result of each write, and call flush() before a producer exits.
+    Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
+    partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.
+    """
 
   /// Spring Boot's properties, apart from TLS and the login.
   static func springSettings(of cluster: Cluster) -> [String] {

@@ -35,9 +35,9 @@ import Testing
 
   @Test(.enabled(if: LocalAWS.shared != nil, "needs the AWS CLI and moto"), arguments: pages(with: "sh"))
   func `every command runs`(path: String) throws {
-    // PastedLaunchTests runs the named blocks of that page without stand-ins.
+    // PastedLaunchTests runs the named blocks of that page without stand-ins, and ConfluentFileTests the block `upstream`.
     let commands = try MarkdownPage(path).blocks.filter {
-      $0.language == "sh" && (path != "docs/paste.md" || $0.name == nil)
+      $0.language == "sh" && (path != "docs/paste.md" || $0.name == nil) && $0.name != "upstream"
     }
     .map(\.text).joined()
     let placeholders = Set(commands.matches(of: #/\$([A-Z][A-Z_]+)/#).map(\.1)).map { ": \"${\($0):=example}\"" }

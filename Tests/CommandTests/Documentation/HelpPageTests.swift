@@ -6,7 +6,7 @@ import Testing
 @Suite(.waiting) struct HelpPageTests {
   private static let pages = MarkdownPage.paths.filter { $0.hasPrefix("docs/") }
 
-  private func onTerminal(_ arguments: String, columns: Int = 80, pager: String = "") throws -> String {
+  static func onTerminal(_ arguments: String, columns: Int = 80, pager: String = "") throws -> String {
     let outcome = try Scratch().shell(
       "NO_COLOR=1 PAGER='\(pager)' script -qec 'stty cols \(columns); \"$PROGRAM\" help \(arguments)' /dev/null < /dev/null"
     )
@@ -17,7 +17,7 @@ import Testing
   @Test(arguments: pages) func `prose fits the terminal without markup, and commands stay whole`(path: String) throws {
     func trimmed(_ line: String) -> String { line.trimmingCharacters(in: .whitespaces) }
     let code = Set(try MarkdownPage(path).blocks.map(\.text).joined().components(separatedBy: "\n").map(trimmed))
-    let lines = try onTerminal(path).components(separatedBy: "\n")
+    let lines = try Self.onTerminal(path).components(separatedBy: "\n")
     #expect(code.subtracting(lines.map(trimmed)) == [])
     let prose = lines.filter { !code.contains(trimmed($0)) }
     let overflowing = prose.filter { $0.count > 80 }.filter { !$0.contains(#/^[ -]*\(?(`[^`]+`|http)\S*$/#) }
@@ -27,13 +27,15 @@ import Testing
   }
 
   @Test func `a table becomes a list only if it is too wide`() throws {
-    #expect(try onTerminal("launch traffic").contains(#/\n  `100k` +100 +16 /#))
-    #expect(try onTerminal("launch traffic", columns: 40).contains("\n- `--rate`: `100k`\n  `--volume-size`: 100\n"))
+    #expect(try Self.onTerminal("launch traffic").contains(#/\n  `100k` +100 +16 /#))
+    #expect(
+      try Self.onTerminal("launch traffic", columns: 40).contains("\n- `--rate`: `100k`\n  `--volume-size`: 100\n")
+    )
   }
 
   @Test func `the pager gets the text, and a missing one loses nothing`() throws {
-    #expect(try onTerminal("restore", pager: "head -n 1 | tr a-z A-Z") == "RESTORE\n")
-    #expect(try onTerminal("restore", pager: "no-such-pager").contains("Restore\n-------\n"))
+    #expect(try Self.onTerminal("restore", pager: "head -n 1 | tr a-z A-Z") == "RESTORE\n")
+    #expect(try Self.onTerminal("restore", pager: "no-such-pager").contains("Restore\n-------\n"))
   }
 
   @Test(arguments: [
@@ -74,7 +76,11 @@ import Testing
     ("ensemble", "Change the ZooKeeper ensemble"),
     ("messagetoolarge", "`RecordTooLargeException`, `MESSAGE_TOO_LARGE`"),
     ("Operation not permitted", "`chmod: … kafka-data: Operation not permitted`"),
-    ("monitor retention", "When a disk is full"),
+    ("monitor retention", "When a disk is full"), ("login", "Log in to a node"), ("SSH", "Log in to a node"),
+    ("alerts", "CloudWatch alarms"), ("mute alarms", "Silence an alarm"), ("ACLs", "Add a user"),
+    ("laptop", "Connect from your machine"), ("timeout", "My client can't connect"), ("roll back", "Undo a change"),
+    ("reboot", "Restart a broker"), ("oom", "`OutOfMemoryError`, `Cannot allocate memory`, exit code 137"),
+    ("ordering", "Records are duplicated or out of order"), ("mirror-maker", "Copy topics from another Kafka"),
   ])
   func `a search prints the best section`(words: String, title: String) throws {
     #expect(try Scratch().shell("$PROGRAM help \(words)").output.prefix { $0 != "\n" }.hasSuffix("# \(title)"))
@@ -84,6 +90,29 @@ import Testing
   func `a search prefers whole words and current releases`(word: String, unwanted: String) throws {
     let outcome: Outcome = try Scratch().run(["help", word])
     #expect(outcome.status == 0 && !outcome.output.contains(unwanted))
+  }
+
+  @Test func `each section of the last release is still found by its page and anchor`() throws {
+    let outcome = try Scratch().shell(
+      """
+      while read -r page anchor title; do
+        if grep -qxF -e "## $title" -e "### $title" '\(Scratch.checkout.path)'/docs/$page.md; then continue; fi
+        [[ $("$PROGRAM" help "$page" "$anchor") = *"# $title"$'\\n'* ]] || echo "$page $anchor"
+      done < '\(Scratch.checkout.path)/Tests/CommandTests/Documentation/sections-e904804.txt'
+      """
+    )
+    #expect(outcome.status == 0 && outcome.output == "")
+  }
+
+  @Test func `each title that has everyday words is a heading`() throws {
+    let titles = try MarkdownPage.read("Sources/kafka-cloud-init/Manual.swift").matches(of: #/\n    "(.+?)": \[/#)
+    let manual = try Self.pages.map(MarkdownPage.read).joined()
+    #expect(titles.count > 10 && titles.map(\.1).filter { !manual.contains("# \($0)\n") } == [])
+  }
+
+  @Test func `the README links every page`() throws {
+    let readme = try MarkdownPage.read("README.md")
+    #expect(Self.pages.filter { !readme.contains("](\($0))") } == [])
   }
 
   @Test func `a search names the other matches, also in a pipe`() throws {

@@ -8,10 +8,10 @@ import Testing
 /// follows its `render`, the output must have that text, where `…` stands for anything. The page must name each warning's id.
 @Suite(.waiting) struct ManualEditTests {
   private static let all = ["quickstart", "orders", "tutorial"]
-  /// For `secured`, the README's clusters get `security` first.
+  /// For `secured`, the README's clusters get `security` first. A `draft` is not running, and has a test of its own.
   private static let targets = [
     "quickstart": ["quickstart"], "orders": ["orders", "tutorial"], "unsecured": ["orders"], "both": all,
-    "secured": all,
+    "secured": all, "draft": [],
   ]
 
   private static let merge = """
@@ -96,6 +96,15 @@ import Testing
     let users = try #require(MarkdownPage("docs/change.md").blocks.first { $0.edit == "secured" })
     _ = try render(users.text, of: "orders", in: scratch)
     #expect(Set(before).subtracting(try scratch.read("output/orders/acls").split(separator: "\n")) == [])
+  }
+
+  @Test func `a takeover advertises the old address, and leaves its DNS record alone`() throws {
+    let (page, scratch) = (try MarkdownPage("docs/move.md"), try Scratch())
+    #expect(try scratch.shell(page.code("init").replacing("kafka-cloud-init", with: "$PROGRAM")).status == 0)
+    let printed = try render(page.code("listeners"), of: "orders", in: scratch)
+    #expect(printed.matches(of: /warning: .*\[([a-z-]+)\]\n/).map(\.1) == ["end-of-support"])
+    let script = try scratch.read("output/orders/cluster.sh").split(separator: "\n")
+    #expect(script.filter { $0.contains("events.example.com") } == ["BOOTSTRAP_SERVERS='events.example.com:29092'"])
   }
 
   @Test(arguments: ["debezium", "akhq", "logs"])

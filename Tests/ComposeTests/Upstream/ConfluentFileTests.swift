@@ -76,6 +76,25 @@ struct ConfluentFileTests {
     #expect(!seen.isEmpty)
   }
 
+  @Test func `the README's commands download and edit the file of kraft-prod's release`() throws {
+    let readme = try String(contentsOf: Scratch.checkout.appending(path: "README.md"), encoding: .utf8)
+    let commands = try #require(readme.firstMatch(of: /name=upstream\n([^`]*)/)).1
+    let (release, scratch) = (try #require(Release.named("8.3.0")), try Scratch(keepsDrafts: true))
+    let outcome = try scratch.shell(
+      """
+      set -e
+      curl() {
+        [ "$*" = '-fsSLO https://raw.githubusercontent.com/confluentinc/cp-all-in-one/\(release.commit ?? "")/\(release.checkout.directory)/docker-compose.yml' ]
+        cp '\(release.confluentPath)' docker-compose.yml
+      }
+      .build/debug/kafka-cloud-init() { "$PROGRAM" "$@"; }
+      \(commands)
+      """
+    )
+    #expect(outcome.status == 0, "\(outcome.errors)")
+    #expect(try scratch.read("output/kraft-prod/broker-2/docker-compose.yml").contains("KAFKA_JMX_PORT"))
+  }
+
   private func compare(_ text: String, on node: Int, of cluster: Cluster, _ name: Comment) throws {
     let (edited, diagnostics): (ComposedFile?, [ExpectedDiagnostic]) = edit(
       cluster,

@@ -117,7 +117,8 @@ Avro in Python (confluent-kafka[avro] 2.6.1):
 This Schema Registry rejects current Avro serializers with `Unrecognized field: schemaType`. Use kafka-avro-serializer 7.9 in Java.
 In Python, use confluent-kafka 2.6.1, which accepts only one URL and no timeout.
 
-  Create consumers from `config` too. Check the result of each write, and call flush() before a producer exits.
+Create consumers from `config` too, with a group.id, and in Java with deserializers.
+Check the result of each write, and call flush() before a producer exits.
 Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
 partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.'
 SPRING_SETTINGS=''

@@ -113,7 +113,8 @@ Avro in Python (confluent-kafka[avro] 2.16):
     def send(topic, value, on_delivery):
         producer.produce(topic, serializer(value, SerializationContext(topic, MessageField.VALUE)), on_delivery=on_delivery)
 
-  Create consumers from `config` too. Check the result of each write, and call flush() before a producer exits.
+Create consumers from `config` too, with a group.id, and in Java with deserializers.
+Check the result of each write, and call flush() before a producer exits.
 Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
 partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.'
 SPRING_SETTINGS=''

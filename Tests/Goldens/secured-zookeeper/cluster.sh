@@ -77,7 +77,8 @@ Node.js (@confluentinc/kafka-javascript):
     const config = Object.fromEntries(require("fs").readFileSync("kcat.conf", "utf8").trim().split("\n").map(line => line.split(/=(.*)/, 2)));
     const producer = new Kafka().producer({ ...config, "bootstrap.servers": "@SERVERS@" });
 
-  Create consumers from `config` too. Check the result of each write, and call flush() before a producer exits.
+Create consumers from `config` too, with a group.id, and in Java with deserializers.
+Check the result of each write, and call flush() before a producer exits.
 Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
 partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.'
 SPRING_SETTINGS='spring.kafka.bootstrap-servers=@SERVERS@

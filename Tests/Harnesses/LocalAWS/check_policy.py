@@ -1,7 +1,7 @@
 """Checks the operator's policy of rendered clusters without an API: check_policy.py DIRECTORY...
 
 Prints what IAM would reject in the policy, and which calls of the directory's template and module it would deny. It also
-prints each action that is allowed on another team's resource, unless docs/iam.md lists it for that statement. With several
+prints each action that is allowed on another team's resource, unless SECURITY.md lists it for that statement. With several
 directories, also prints the calls of their cluster.sh that none of the policies has. A line `ACTION RESOURCE KEY=VALUE...` on standard
 input is a further request, whose decision is printed.
 """
@@ -20,10 +20,10 @@ SIZE_LIMIT = 6_144
 
 # CLI commands that are no single API call. Every launch or deletion in the tests runs them.
 COMPOSITE = re.compile(r"s3.*|configure:.*|.*:(wait|deploy|createdefaultrole|getcalleridentity)")
-# This would let an operator cut any VPC off from a company's zone. If it is denied, the script prints the command (docs/iam.md).
+# This would let an operator cut any VPC off from a company's zone. If it is denied, the script prints the command (SECURITY.md).
 ADMINISTRATOR_ONLY: set[str] = {"route53:disassociatevpcfromhostedzone"}
 
-MANUAL = (pathlib.Path(__file__).parents[3] / "docs/iam.md").read_text()
+MANUAL = (pathlib.Path(__file__).parents[3] / "SECURITY.md").read_text()
 
 
 def undocumented(statement: Json, account: Account) -> Iterator[str]:

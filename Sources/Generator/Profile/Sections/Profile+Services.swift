@@ -11,8 +11,8 @@ extension Schema {
       .optional(.mapping(service)),
       example: "{heap: 1g}",
       description: """
-        settings of a service. If every listed service has settings, the unlisted default services run too. If any \
-        service is listed without settings, only the listed services run
+        settings of a service. If any service is listed without settings, only the listed services run. Otherwise the \
+        services of the previous render run too, or the default ones if the profile is a draft or has no output directory
         """
     ),
     isEmptyAllowed: false

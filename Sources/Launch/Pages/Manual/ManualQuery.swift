@@ -36,6 +36,11 @@ package struct ManualQuery {
     forms = words.map(Self.forms)
   }
 
+  /// Whether the query has exactly the words of the phrase.
+  package func isPhrase(_ phrase: String) -> Bool {
+    forms.elementsEqual(Self.words(of: phrase)) { $0.contains($1) }
+  }
+
   package func match(_ section: ManualSection) -> Match? {
     if words.isEmpty { return nil }
     let parts: [Substring] = section.ownText.bytewise.split(separator: "```")

@@ -131,7 +131,7 @@ extension ClusterReadme {
 
       \(reach.compactMap(\.self).map { "- \($0)" }.joined(separator: "\n"))
 
-      The program's docs/iam.md lists each such action. `iam/developer.json` is for `tunnel`. That policy lists the region's instances and volumes, \
+      The program's SECURITY.md lists each such action. `iam/developer.json` is for `tunnel`. That policy lists the region's instances and volumes, \
       and reaches every TCP port of the nodes, including those without a login.
       """
   }

@@ -6,11 +6,12 @@ import Text
 
 /// The sections on secured clusters.
 extension ClusterReadme {
-  /// The copy of SECURITY.md that the README links to.
+  /// The copy of SECURITY.md that the README links to, without the sections on `cluster.sh` and its policy.
   ///
   /// Its own links become text, because the manual is not beside it.
   package static var securityGuide: String {
-    ManualFile.security.text.bytewise.replacing("](", with: " (the program's ").bytewise.replacing("[", with: "")
+    ManualFile.security.text.prefix(before: "\n## What the operator's policy allows")
+      .bytewise.replacing("](", with: " (the program's ").bytewise.replacing("[", with: "")
   }
 
   /// How to create the certificate authority (CA), if the user supplies it as a file.

@@ -86,4 +86,4 @@ class Lab:
         shutil.rmtree(self.folder / "work", ignore_errors=True)
         self.machines, self.notes = [], []
         self.internet.down, self.internet.parameters, self.internet.needs_proxy = set(), {}, False
-        self.internet.aws_callers, self.internet.instance_addresses = {}, {}
+        self.internet.aws_callers, self.internet.instance_addresses, self.network.own_records = {}, {}, {}

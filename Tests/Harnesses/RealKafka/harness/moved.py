@@ -1,4 +1,4 @@
-"""The procedures of docs/move.md, and "Restore one topic" in docs/recover.md, from their own code blocks."""
+"""The procedures of docs/move.md and docs/restore-topic.md, from their own code blocks."""
 import contextlib
 import json
 import re
@@ -6,7 +6,7 @@ import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
-from . import checks, container_images, tutorial
+from . import checks, container_images, manual, tutorial
 from .checks import expect, expect_match
 from .kafka import Client, longest_pause
 from .lab import Lab
@@ -17,6 +17,10 @@ from .places import has_kafka_runtime
 from .profile import settings
 from .runner import scenario
 
+OLD_HOST = "events.corp.internal"
+# As a regular expression, the deleted topic's name also matches the other one.
+DELETED, LOOKALIKE = "refunds.v1", "refunds-v1"
+
 
 def hand_made_broker(lab: Lab, user: MovingWorkstation) -> tuple[Machine, Client]:
     if has_kafka_runtime:
@@ -24,8 +28,9 @@ def hand_made_broker(lab: Lab, user: MovingWorkstation) -> tuple[Machine, Client
     machine = lab.machine(slot=SLOTS - 1, user_data=b"#cloud-config\n{}\n", has_record=False)
     machine.attach(lab.volume())
     machine.power_on()
-    user.on_node(machine, f"cloud-init status --wait; /run/lab/guest/hand-made.sh {machine.address}")
-    client = Client("5.3.1", f"{machine.address}:9092")
+    lab.network.set_own_record(OLD_HOST, machine.address)
+    user.on_node(machine, f"cloud-init status --wait; /run/lab/guest/hand-made.sh {OLD_HOST}")
+    client = Client("5.3.1", f"{OLD_HOST}:29092")
     client.create_topic("invoices", 3, 1)
     for topic in ("customers", "_schemas"):
         client.run("kafka-topics", "--bootstrap-server", client.bootstrap, "--create", "--topic", topic, "--partitions", "1", "--replication-factor", "1",
@@ -65,7 +70,7 @@ def measure(user: MovingWorkstation, machine: Machine) -> list[str]:
 
 
 def import_snapshot(user: MovingWorkstation, old: Machine, volume: str) -> Machine:
-    """Steps 5 to 8; returns the new node."""
+    """From the snapshot to the end of "Import a snapshot"; returns the new node."""
     user.paste("move", "snapshot", "attach")
     snapshots = user.api.aws(f"ec2 describe-snapshots --filters Name=volume-id,Values={volume}", "Snapshots[].SnapshotId").split()
     user.fill_snapshot(next(one for one in snapshots if one not in user.snapshots), old)
@@ -78,22 +83,24 @@ def import_snapshot(user: MovingWorkstation, old: Machine, volume: str) -> Machi
     return new
 
 
-@scenario("take-over", "a hand-made broker's records and offsets survive the takeover, a replacement and an upgrade", profile="orders",
+@scenario("take-over", "a hand-made broker's address, settings, records and offsets survive the takeover, a replacement and an upgrade", profile="orders",
           options=settings("release=5.3.1", "broker={}", "user_data_form=gzip"))
 def take_over(lab: Lab) -> None:
     checks.need_client()
-    user, server = MovingWorkstation(lab), "kafka.orders.internal:9092"
+    user = MovingWorkstation(lab)
     old, client = hand_made_broker(lab, user)
+    server = client.bootstrap
     user.kafka(client.bootstrap, "write", "invoices", 20, "plain")
     topics = {topic: user.kafka(client.bootstrap, "read", topic) for topic in ("invoices", "customers", "_schemas")}
     consumed = user.kafka(client.bootstrap, "read", "invoices", "billing", 50)
     volume = user.api.aws(f"ec2 create-volume --size 100 --availability-zone {REGION}b", "VolumeId")
     user.values = {"vol-0123456789abcdef0": volume, "shell 1": "shell 0", "select_broker 1": "select_broker 0"}
 
-    expect_match(user.paste("move", "inspect-old", on=old), r"^broker.id=0\n.*:5.3.1\n[\s\S]*^KAFKA_LOG_RETENTION_HOURS=720", "the old broker")
+    expect_match(user.paste("move", "inspect-old", on=old), rf"^broker.id=0\n.*:5.3.1\n.*//{server},", "the old broker")
     user.paste("move", "init")
+    user.edit("^listeners:\n.*\n", manual.block("docs/move.md", "listeners").replace("events.example.com", OLD_HOST))
+    user.edit("^broker:\n  num.partitions: 3\n", f"broker:\n{user.paste('move', 'print-settings', on=old)}")
     user.edit("^nodes:\n", "nodes:\n  first_id: 0\n")
-    user.edit("^broker:\n", "broker:\n  log.retention.hours: 720\n  auto.create.topics.enable: true\n")
     # With the owner of the old top directories, the node itself would leave root's files as they are.
     user.edit("^data:\n", "data:\n  owner: 12345\n")
     user.render()
@@ -101,12 +108,16 @@ def take_over(lab: Lab) -> None:
     with user.followed():
         expect_match(user.paste("move", "launch"), "^All brokers are up", "the launch")
         # The rehearsal.
-        import_snapshot(user, old, volume)
-        consumed += user.kafka(client.bootstrap, "read", "invoices", "billing", 50)
+        new = import_snapshot(user, old, volume)
+        consumed += user.kafka(server, "read", "invoices", "billing", 50)
         before = measure(user, old)
+        expect(measure(user, new) == before, False, "whether the rehearsal's broker has the old one's later offsets")
         user.paste("move", "stop-old", on=old)
         new = import_snapshot(user, old, volume)
         expect((len(before), measure(user, new)), (4, before), "three offsets and a size")
+        expect(new.out("docker exec broker printenv KAFKA_DELETE_TOPIC_ENABLE KAFKA_AUTO_CREATE_TOPICS_ENABLE KAFKA_NUM_PARTITIONS").split(), ["false", "true", "1"],
+               "the old settings")
+        lab.network.set_own_record(OLD_HOST, "kafka.orders.internal")
         consumed += user.kafka(server, "read", "invoices", "billing", 50)
 
         user.shell("./output/orders/cluster.sh replace 0")
@@ -122,6 +133,8 @@ def take_over(lab: Lab) -> None:
     for topic, records in topics.items():
         expect_same(user.kafka(server, "read", topic), records, topic)
     user.on_node(old, "sudo docker start zookeeper broker")
+    lab.machines[-1].kill()
+    lab.network.set_own_record(OLD_HOST, old.address)
     checks.wait_until(lambda: user.kafka(client.bootstrap, "read", "invoices") == topics["invoices"], 300, "the old broker's records")
     lab.note(f"all {sum(map(len, topics.values()))} records are equal, and the group has read each of its {len(topics['invoices'])} once")
 
@@ -137,26 +150,42 @@ def remove_mirror_maker(user: MovingWorkstation) -> None:
     expect(re.findall(r".*(?:\.internal|mirror-maker).*", left), [], "what MirrorMaker has left")
 
 
-@scenario("copy-topics", "topics are copied from Kafka 2.3 during writes, and their consumers skip nothing", after="mirror-target")
+def ruin_copy(user: MovingWorkstation) -> None:
+    """Skips the timestamp limit, and follows "Copy afresh" up to the new start."""
+    node = first_node(user)
+    user.paste("move", "variables", "settings", "user", "start", on=node)
+    checks.wait_until(lambda: "InvalidTimestampException" in node.out("docker logs mirror 2>&1"), 600, "the rejected record")
+    expect_match(user.paste("move", "compare", on=node), r"^invoices: (\d+) old, (?!\1 )\d+ new$", "the counts of the ruined copy")
+    remove_mirror_maker(user)
+    for topic in ("invoices", "customers"):
+        tool(user, f"kafka-topics --delete --topic {topic}")
+    user.values["move1"] = "move2"
+
+
+@scenario("copy-topics", "topics with a record from the future are copied afresh from Kafka 2.3 during writes, and their consumers skip nothing", after="mirror-target")
 def copy_topics(lab: Lab, user: MovingWorkstation) -> None:
     node = first_node(user)
     old, client = hand_made_broker(lab, user)
-    user.values = {"old-kafka.example.internal": old.address}
+    user.values = {"old-kafka.example.internal:9092": client.bootstrap}
     user.kafka(client.bootstrap, "write", "invoices", 1, "plain")
+    user.kafka(client.bootstrap, "write", "invoices", -1, "plain")
     # The offsets of the two clusters then differ.
     user.kafka(client.bootstrap, "delete_before", "invoices", 0, 40)
     consumed = {group: user.kafka(client.bootstrap, "read", "invoices", group, 150) for group in ("billing", "lagging")}
+    ruin_copy(user)
     with writing_without_error(lab, client, "invoices"):
-        user.paste("move", "variables", "settings", "user", "start", on=node)
+        user.paste("move", "variables", "timestamps", "settings", "user", "start", on=node)
         checks.wait_until(lambda: "copied" in user.paste("move", "progress", on=node), 600, lambda: node.out("docker logs mirror")[-3000:])
     consumed["billing"] += user.kafka(client.bootstrap, "read", "invoices", "billing")
     stopped = time.monotonic()
-    stored = "".join(user.kafka(None, "read", "mm2-configs.move1.internal"))
+    stored = "".join(user.kafka(None, "read", "mm2-configs.move2.internal"))
     password = node.out("cut -d = -f 2 /root/mirror/login")
     expect(("ScramLoginModule" in stored, password in stored + node.out("docker logs mirror; docker inspect mirror")), (True, False), "the login, and its password")
     time.sleep(max(0, stopped + 120 - time.monotonic()))
     progress = user.paste("move", "progress", on=node)
     expect_same(re.findall(r"(\S+) copied", progress), re.findall(r"(\S+) end", progress), "the progress")
+    expect(re.findall(".*ERROR.*", node.out("docker logs mirror 2>&1")), [], "MirrorMaker's errors")
+    expect_match(user.paste("move", "compare", on=node), r"\Acustomers: 900 old, 900 new\ninvoices: (\d{4}) old, \1 new$", "the counts")
     expect_match(user.paste("move", "offsets", on=node), r"^billing +invoices +0 +\d+", "the offsets")
     remove_mirror_maker(user)
 
@@ -176,61 +205,65 @@ def copy_topics(lab: Lab, user: MovingWorkstation) -> None:
 
 
 def fill_and_back_up(lab: Lab, user: MovingWorkstation) -> list[str]:
-    """Returns the records of `refunds` that the backup must bring back."""
-    tool(user, "kafka-acls --add --allow-principal User:client --operation Delete --topic refunds")
-    tool(user, "kafka-topics --create --topic refunds --partitions 3 --config segment.bytes=1048576 --config retention.ms=864000000")
-    # Not to be taken for a partition of the topic.
-    tool(user, "kafka-topics --create --topic refunds-1 --partitions 1")
-    user.kafka(None, "write", "refunds", 20, "plain", "committed")
+    """Returns the records of the deleted topic that the backup must bring back."""
+    tool(user, f"kafka-acls --add --allow-principal User:client --operation Delete --topic {DELETED}")
+    tool(user, f"kafka-topics --create --topic {DELETED} --partitions 3 --config segment.bytes=1048576 --config retention.ms=864000000")
+    # Neither may be taken for a part of the topic.
+    tool(user, f"kafka-topics --create --topic {DELETED}-1 --partitions 1")
+    tool(user, f"kafka-topics --create --topic {LOOKALIKE} --partitions 3")
+    user.kafka(None, "write", LOOKALIKE, 0, "plain")
+    user.kafka(None, "write", DELETED, 20, "plain", "committed")
     # The log must have higher leader epochs than the temporary broker reaches.
     brokers = [node.id for node in lab.profile.nodes]
     for replicas in [*([broker] for broker in brokers), brokers[:1], brokers]:
-        plan = json.dumps({"partitions": [{"topic": "refunds", "partition": 0, "replicas": replicas}]})
+        plan = json.dumps({"partitions": [{"topic": DELETED, "partition": 0, "replicas": replicas}]})
         tool(user, f"sh -c 'cat > /tmp/plan' <<< '{plan}'; kafka-node tool kafka-reassign-partitions --execute --additional --reassignment-json-file /tmp/plan")
     # Older than the default retention, but not than the topic's.
-    user.kafka(None, "write", "refunds", 8, "plain", "committed", "aborted", "committed")
-    user.kafka(None, "delete_before", "refunds", 1, 700)
+    user.kafka(None, "write", DELETED, 8, "plain", "committed", "aborted", "committed")
+    user.kafka(None, "delete_before", DELETED, 1, 700)
     machine = first_node(user)
-    is_cut = "cd /data/kafka-data; ! ls refunds-0/00000000000000000000.log && grep -x 'refunds 1 700' log-start-offset-checkpoint"
+    is_cut = f"cd /data/kafka-data; ! ls {DELETED}-0/00000000000000000000.log && grep -x '{DELETED} 1 700' log-start-offset-checkpoint"
     checks.wait_until(lambda: not machine.run(is_cut)[0], 600, "the retention to delete a segment")
-    user.kafka(None, "write", "refunds", 0, "open", "plain")
-    lab.note(f"leader epochs and their first offsets: {machine.out('tail -n +3 /data/kafka-data/refunds-0/leader-epoch-checkpoint').splitlines()}")
-    user.values = {"snap-0123456789abcdef0": user.back_up(machine), "--dry-run": "--execute", "POLICY": "delete", "MILLISECONDS": "864000000",
+    user.kafka(None, "write", DELETED, 0, "open", "plain")
+    epochs = machine.out(f"tail -n +3 /data/kafka-data/{DELETED}-0/leader-epoch-checkpoint").splitlines()
+    lab.note(f"leader epochs and their first offsets: {epochs}")
+    user.values = {"snap-0123456789abcdef0": user.back_up(machine), "refunds": DELETED, "--dry-run": "--execute",
+                   "POLICY": "delete", "MILLISECONDS": "864000000",
                    "--to-latest": time.strftime("--to-datetime %Y-%m-%dT%H:%M:00.000", time.gmtime(time.time() - 86400))}
-    user.kafka(None, "abort_open", "refunds")
-    return user.kafka(None, "read", "refunds")
+    user.kafka(None, "abort_open", DELETED)
+    return user.kafka(None, "read", DELETED)
 
 
 def open_backup(user: MovingWorkstation, count: int) -> None:
     """The steps up to MirrorMaker's variables."""
-    expect_match(user.paste("recover", "list-snapshots"), rf"{user.values['snap-0123456789abcdef0']}\t1\t", "the snapshots")
+    expect_match(user.paste("restore-topic", "list-snapshots"), rf"{user.values['snap-0123456789abcdef0']}\t1\t", "the snapshots")
     with user.followed():
-        user.paste("recover", "choose-snapshot", "launch-rescue", "attach-backup")
+        user.paste("restore-topic", "choose-snapshot", "launch-rescue", "attach-backup")
     rescue = user.plug_copy()
     # The local API terminates an instance at once, so its role is gone before the machine could shut down.
     rescue.shut_down = rescue.kill
     sources = user.api.aws("ec2 describe-security-groups --filters Name=tag:kafka-cluster,Values=rescue", "SecurityGroups[].IpPermissions[].IpRanges[].CidrIp")
     expect(sources, f"{user.lab.internet.instance_addresses[first_node(user).address]}/32", "who may reach the temporary broker")
-    expect_match(user.paste("recover", "count-partitions", "copy-segments", on=rescue), "^3 partitions", "the topic")
-    expect_match(user.paste("recover", "count-rescued", on=rescue), rf"^Processed a total of {count} messages\n\d{{4}}-", "the rescued records")
-    expect_match(user.paste("recover", "find-settings", on=rescue), r"^Found refunds\n(.*\n)?retention.ms=864000000$", "the old settings")
-    user.on_node(first_node(user), f"echo {user.paste('recover', 'mirror-variables', on=rescue).strip()} >> variables")
+    expect_match(user.paste("restore-topic", "count-partitions", "copy-segments", on=rescue), "^3 partitions", "the topic")
+    expect_match(user.paste("restore-topic", "count-rescued", on=rescue), rf"^Processed a total of {count} messages\n\d{{4}}-", "the rescued records")
+    expect_match(user.paste("restore-topic", "find-settings", on=rescue), rf"^Found {DELETED}\n(.*\n)?retention.ms=864000000$", "the old settings")
+    user.on_node(first_node(user), f"echo {user.paste('restore-topic', 'mirror-variables', on=rescue).strip()} >> variables")
 
 
 def copy_back(user: MovingWorkstation, records: list[str]) -> None:
     node = first_node(user)
-    user.paste("recover", "create-restored", on=node)
+    user.paste("restore-topic", "create-restored", on=node)
     user.paste("move", "settings", "user", "start", on=node)
-    checks.wait_until(lambda: user.paste("recover", "count-restored", on=node).strip() == str(len(records)), 600,
+    checks.wait_until(lambda: user.paste("restore-topic", "count-restored", on=node).strip() == str(len(records)), 600,
                       lambda: node.out("docker logs mirror")[-3000:], pause=20)
-    expect_same(user.kafka(None, "read", "refunds"), records, "the restored records")
-    expect({len(in_sync) for _, in_sync in user.client.replicas("refunds")}, {len(user.lab.profile.nodes)}, "the replicas")
+    expect_same(user.kafka(None, "read", DELETED), records, "the restored records")
+    expect({len(in_sync) for _, in_sync in user.client.replicas(DELETED)}, {len(user.lab.profile.nodes)}, "the replicas")
     # MirrorMaker's topics stay, as in a cluster that forbids deleting them. Their progress must not affect the next restore.
     user.on_node(node, "docker rm -fv mirror")
-    user.paste("recover", "reset-group", "old-settings", on=node)
-    expect(len(user.kafka(None, "read", "refunds", "billing")), 900, "the records since the consumer group's time")
+    user.paste("restore-topic", "reset-group", "old-settings", on=node)
+    expect(len(user.kafka(None, "read", DELETED, "billing")), 900, "the records since the consumer group's time")
     with user.followed():
-        user.paste("recover", "delete-rescue", typed="rescue\n")
+        user.paste("restore-topic", "delete-rescue", typed="rescue\n")
     user.apply()
     expect(user.api.aws("ec2 describe-volumes --filters Name=status,Values=available", "Volumes[].VolumeId"), "", "the detached volumes")
 
@@ -240,7 +273,7 @@ def restore_topic(lab: Lab, user: MovingWorkstation) -> None:
     records, started = fill_and_back_up(lab, user), tutorial.start_times(lab)
     with writing_without_error(lab, user.client, "payments"):
         for _ in range(2):
-            tool(user, "kafka-topics --delete --topic refunds")
+            tool(user, f"kafka-topics --delete --topic {DELETED.replace('.', '[.]')}")
             open_backup(user, len(records))
             copy_back(user, records)
             lab.note(f"all {len(records)} restored records are equal")

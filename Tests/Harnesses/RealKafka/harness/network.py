@@ -29,6 +29,9 @@ class Network:
     def __init__(self, folder, names):
         self.hosts = pathlib.Path(folder, "hosts")
         self.hosts.write_text("")
+        # The user's own DNS records: an address for each name, or a node's host name as in a CNAME record.
+        self.own_records = {}
+        self.node_records = {}
         self.leases = pathlib.Path(folder, "dhcp-hosts")
         self.leases.write_text("")
         sh("ip", "link", "set", "lo", "up")
@@ -68,6 +71,12 @@ class Network:
 
     def resolve(self, hosts):
         """Replaces the nodes' DNS records with `hosts`, a mapping from host name to address."""
+        self.node_records = hosts
+        hosts = hosts | {name: hosts.get(target, target) for name, target in self.own_records.items()}
         lines = [f"{address(slot)} ip-{address(slot).replace('.', '-')}.{DOMAIN}" for slot in range(SLOTS)]
         self.hosts.write_text("\n".join(lines + [f"{where} {name}" for name, where in hosts.items()]) + "\n")
         self.dnsmasq.send_signal(signal.SIGHUP)
+
+    def set_own_record(self, name: str, target: str) -> None:
+        self.own_records[name] = target
+        self.resolve(self.node_records)

@@ -5,6 +5,7 @@ time='' fits='' requires='' sources='' restored='' outdated='' stale='' terminat
 ## restore [TIME] [--dry-run]
 ##   Restore all brokers from the last backup at or before TIME, such as 2026-12-21 or 2026-12-21T03:01 (UTC). Newer records are lost.
 ##   The current volumes are kept. A backup that does not fit the rendered files is refused. Without TIME, list the backups.
+##   To bring back only one topic, see docs/restore-topic.md instead.
 run_restore() {
   local strays saved
   local format='^20[0-9]{2}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])(T([01][0-9]|2[0-3])(:[0-5][0-9]){0,2}[.0-9]*(Z|[+]00:00)?)?$'

@@ -219,7 +219,7 @@ check_same_quorum() {
   if is_changing_quorum; then return; fi
   [ "$(sed 1,2d <<< "$2" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
     fail "roll cannot change the ZooKeeper servers or KRaft voters that broker $1 uses. Follow the steps that render printed" \
-      "(docs/upgrade.md)."
+      "(docs/old-releases.md)."
 }
 
 # Prints the quorum settings without ports, which `security` changes. A sole voter may change its host name, because no other voter uses it.

@@ -45,7 +45,7 @@ plan_takeover() {
 
 plan_reserved_name() {
   may_be_own_reservation || fail "$(describe_reservation "$1")"
-  plan_step "Use $1, which another cluster, or another checkout of this one, has reserved. A copy of that checkout's prepared-in avoids the question."
+  plan_step "Use $1, which another cluster, or another checkout of this one, has reserved. To skip the question, copy prepared-in from that checkout."
   plan_question "Were the host names reserved for this cluster?" none
   record_resource placeholder "$1" "$dns_zone"
 }
