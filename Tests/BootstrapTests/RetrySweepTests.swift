@@ -4,7 +4,8 @@ import Testing
 
 /// Every boot step must accept whatever any step can leave behind, because the runner repeats them from the first.
 ///
-/// The node's code comes from the executable. With `SAMPLE`, a quarter of the commands fail.
+/// The node's code comes from the executable. With `SAMPLE`, a quarter of the commands fail, and with `SWEPT_COMMAND`, only
+/// the calls that contain that text.
 @Suite(.waiting, .needsMachine)
 struct RetrySweepTests {
   enum Continuation { case retry, reboot, newInstance }
@@ -36,6 +37,7 @@ struct RetrySweepTests {
   private typealias Fault = (step: String, cause: String)
 
   private static let sample = ProcessInfo.processInfo.environment["SAMPLE"].flatMap { Int($0) }
+  private static let command = ProcessInfo.processInfo.environment["SWEPT_COMMAND"]
   private static let instance = "bash /sweep/instance.sh"
   private static let finish = """
     if kafka-node service &>> /log; then \(instance) print_state; else tail -n 1 /log; fi
@@ -86,6 +88,7 @@ struct RetrySweepTests {
       guard step == "start" || step == "keys" else { continue }
       faults += Set(calls).sorted().map { (step, "export FAULT='1 \($0)'") }
     }
+    if let command = Self.command { return faults.filter { $0.cause.contains(command) } }
     let sampled = faults.indices.filter { (Self.sample ?? $0) % 4 == $0 % 4 }.map { faults[$0] }
     return [("start", "touch /run/late"), ("start", "touch /run/registry-down")] + sampled
   }

@@ -185,7 +185,7 @@ def copy_topics(lab: Lab, user: MovingWorkstation) -> None:
     progress = user.paste("move", "progress", on=node)
     expect_same(re.findall(r"(\S+) copied", progress), re.findall(r"(\S+) end", progress), "the progress")
     expect(re.findall(".*ERROR.*", node.out("docker logs mirror 2>&1")), [], "MirrorMaker's errors")
-    expect_match(user.paste("move", "compare", on=node), r"\Acustomers: 900 old, 900 new\ninvoices: (\d{4}) old, \1 new$", "the counts")
+    expect_match(user.paste("move", "compare", on=node), r"^customers: 900 old, 900 new\ninvoices: (\d{4}) old, \1 new$", "the counts")
     expect_match(user.paste("move", "offsets", on=node), r"^billing +invoices +0 +\d+", "the offsets")
     remove_mirror_maker(user)
 

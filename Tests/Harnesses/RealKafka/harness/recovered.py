@@ -78,7 +78,8 @@ def elect(lab: Lab, user: ConnectedWorkstation) -> None:
 def restore(lab: Lab, user: ConnectedWorkstation) -> None:
     old = nodes(lab)
     crash_brokers(old[:2])
-    for machine in old:
+    # The late node comes first. With a later quorum epoch than the others, it would be "A voter that cannot join".
+    for machine in reversed(old):
         user.back_up(machine)
         machine.shut_down = machine.kill
     start_brokers(old[:2])
