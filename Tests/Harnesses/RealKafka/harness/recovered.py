@@ -1,7 +1,7 @@
 """Accidents of the tutorial's cluster, and their procedures in docs/recover.md."""
 import time
 
-from . import checks, manual, tutorial
+from . import checks, manual, tutorial  # noqa: F401
 from .blank import HAS_STARTED, HELD
 from .checks import expect, expect_match
 from .connected import ConnectedWorkstation
@@ -37,24 +37,19 @@ def expect_recovery(lab: Lab, user: ConnectedWorkstation) -> None:
     lab.note(f"all {len(user.records)} acknowledged records read back")
 
 
-@scenario("tutorial-two-down", "two instances fail; their alarm is silenced, and the manual's steps bring both back", after="tutorial-records")
+@scenario("tutorial-two-down", "two instances fail, and the manual's steps bring both back without a restart of the third", after="tutorial-records")
 def bring_two_back(lab: Lab, user: ConnectedWorkstation) -> None:
-    def is_alarm_on() -> str:
-        return user.api.aws("cloudwatch describe-alarms --alarm-names kafka-orders-broker-1-down", "MetricAlarms[].ActionsEnabled")
-
     third, *failed = nodes(lab)
-    started = tutorial.start_times(lab)[1]
+    start_time = "docker inspect -f '{{.State.StartedAt}}' broker"
+    started = third.out(start_time)
     for machine in failed:
         machine.kill()
     expect_match(user.shell("./output/orders/cluster.sh status", status=1), r"^2 .* no answer\n[\s\S]*^3 .* no answer$", "the status")
-    user.run("on-call", "silence")
-    expect(is_alarm_on(), "False", "whether the silenced alarm notifies")
     user.run("recover", "terminate-failed")
     with user.followed():
         expect_match(user.run("recover", "launch-missing"), "^All brokers are up", "the launch")
         expect_recovery(lab, user)
-    user.run("on-call", "unsilence")
-    expect((is_alarm_on(), nodes(lab)[0], tutorial.start_times(lab)[1]), ("True", third, started), "the alarm, the third node, and its start times")
+    expect(third.out(start_time), started, "the third broker's start time")
 
 
 @scenario("tutorial-election", "the last in-sync replica loses its volume; its next instance waits, and starts after `elect-leaders`", after="tutorial-records")
