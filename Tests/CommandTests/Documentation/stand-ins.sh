@@ -23,9 +23,13 @@ real() { PATH=$real_path command "$@"; }
 export PATH="$PWD/tools"
 command_not_found_handle() { problem "no stand-in for the command $1"; }
 
-for tool in apt cd cp curl docker getent git journalctl kcat nc rm sleep ssh systemctl tar terraform xfs_admin xfs_growfs; do
+for tool in apt cd cp curl df getent git journalctl kcat nc rm sleep ssh systemctl tar terraform xfs_admin xfs_growfs; do
   eval "$tool() { :; }"
 done
+
+docker() {
+  if [ "$1" = inspect ]; then echo confluentinc/cp-kafka; fi
+}
 
 xargs() {
   cat > /dev/null
