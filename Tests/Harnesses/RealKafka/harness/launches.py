@@ -89,7 +89,7 @@ def entrypoint(lab: Lab) -> None:
     checks.records_are_there(lab, machines[2], records)
 
 
-@scenario("unnamed-container", "the status reports a crashed container that has no container_name", profile="kraft-dev", fast=True,
+@scenario("unnamed-container", "the status reports a crashed container that has no container_name", profile="kraft-dev",
           options=["--upstream", str(guest / "unnamed.yml"), *settings("services=[broker]")])
 def unnamed_container(lab: Lab) -> None:
     machine = start_nodes(lab)[0]
