@@ -115,8 +115,8 @@ def take_over(lab: Lab) -> None:
         user.paste("move", "stop-old", on=old)
         new = import_snapshot(user, old, volume)
         expect((len(before), measure(user, new)), (4, before), "three offsets and a size")
-        expect(new.out("docker exec broker printenv KAFKA_DELETE_TOPIC_ENABLE KAFKA_AUTO_CREATE_TOPICS_ENABLE KAFKA_NUM_PARTITIONS").split(), ["false", "true", "1"],
-               "the old settings")
+        for name, value in {"DELETE_TOPIC_ENABLE": "false", "AUTO_CREATE_TOPICS_ENABLE": "true", "NUM_PARTITIONS": "1"}.items():
+            expect(new.out(f"docker exec broker printenv KAFKA_{name}"), value, f"the old broker's {name}")
         lab.network.set_own_record(OLD_HOST, "kafka.orders.internal")
         consumed += user.kafka(server, "read", "invoices", "billing", 50)
 
