@@ -6,9 +6,8 @@ enum Manual {
   /// In the order in which a user needs them.
   static let pages: [ManualPage] = [
     .tutorial, .concepts, .launch, .paste, .secure, .use, .monitor, .onCall, .troubleshooting, .change, .services,
-    .cloudConfig,
-    .upgrade, .recover, .restoreTopic, .move, .limits, .clusterSh, .byHand, .profile, .findings, .iam, .node, .testing,
-    .oldReleases,
+    .cloudConfig, .upgrade, .recover, .restoreTopic, .move, .limits, .clusterSh, .byHand, .profile, .findings, .iam,
+    .node, .testing, .oldReleases,
   ]
 
   /// These pages repeat the tasks of others, or mention almost every word.
@@ -25,8 +24,7 @@ enum Manual {
     "Connect an application": ["spring", "spring boot", "java", "python"],
     "Connect from your machine": [
       "laptop", "my laptop", "local", "locally", "localhost", "my machine", "own machine", "my computer", "workstation",
-      "tunnel",
-      "port forward", "port forwarding",
+      "tunnel", "port forward", "port forwarding",
     ],
     "CloudWatch alarms": ["alarm", "alert", "alerting", "notification"],
     "An alarm has fired": ["alarm fired", "alarm firing", "pager", "paged", "incident", "outage", "emergency"],

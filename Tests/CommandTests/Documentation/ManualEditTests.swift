@@ -8,7 +8,9 @@ import Testing
 /// follows its `render`, the output must have that text, where `…` stands for anything. The page must name each warning's id.
 @Suite(.waiting) struct ManualEditTests {
   private static let all = ["quickstart", "orders", "tutorial"]
-  /// For `secured`, the README's clusters get `security` first. A `draft` is not running, and has a test of its own.
+  /// For `secured`, the README's clusters get `security` first.
+  ///
+  /// A `draft` is not running, and has a test of its own.
   private static let targets = [
     "quickstart": ["quickstart"], "orders": ["orders", "tutorial"], "unsecured": ["orders"], "both": all,
     "secured": all, "draft": [],
