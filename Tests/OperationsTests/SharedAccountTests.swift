@@ -89,7 +89,7 @@ func linesInNewAccount(_ script: String) throws -> [String] {
     #expect(lines == ["found", "1"])
   }
 
-  @Test func `an old AWS CLI and a shared VPC stop a launch before its first change`() throws {
+  @Test func `an old AWS CLI and a shared VPC stop a launch before anything is billed`() throws {
     let lines = try linesInNewAccount(
       """
       draw_three draw_group --set 'security={}'
@@ -99,10 +99,11 @@ func linesInNewAccount(_ script: String) throws -> [String] {
       refused 'too old' cluster launch
       rm lab/replies; fail_call '*create-hosted-zone*' '(InvalidVPCId)'
       refused 'another account' cluster launch
-      resources
+      resources | cut -f 1
       """
     )
-    #expect(lines == ["too old", "too old", "another account"])
+    // The security group precedes the hosted zone, so that another checkout recognizes the placeholders.
+    #expect(lines == ["too old", "too old", "another account", "security-group"])
   }
 
   @Test func `one KMS key survives an interruption, and delete finds all that a changed draft has left`() throws {
