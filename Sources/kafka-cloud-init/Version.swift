@@ -6,7 +6,7 @@ enum Version {
   /// The git tag is this number.
   ///
   /// The number must match the first entry of CHANGELOG.md.
-  static let number = "0.12.0"
+  static let number = "0.13.0"
   /// The date of this version of kafka-cloud-init, shown in the manual page.
   static let date = "2027-01-02"
 

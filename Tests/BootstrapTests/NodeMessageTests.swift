@@ -10,7 +10,7 @@ import Testing
 struct NodeMessageTests {
   private static let readers = [
     "OnNode/on-node", "OnNode/node-changes", "OnNode/access", "Checks/health", "Daily/status", "Daily/full-disk",
-    "Resources/earlier-volumes", "Resources/lost-volumes",
+    "Resources/earlier-volumes", "Resources/lost-volumes", "Backups/restored-data",
   ]
 
   /// Stand-ins for what the readers ask AWS: broker 1 runs on i-1, whose serial console is the file /console.
@@ -82,6 +82,53 @@ struct NodeMessageTests {
       """
     )
     #expect(run.output == result)
+  }
+
+  @Test func `the waits that restore ends itself are recognized`() throws {
+    let pasted = try machine(steps: "disk")
+    let claiming = try Machine(profile: Machine.delivered)
+    try addReaders(to: claiming)
+    try claiming.connectToEC2(volumes: [])
+    for (machine, step) in [(pasted, "disk"), (claiming, "claim")] {
+      let run = try machine.run("cluster is_waiting_for_restore \"$(kafka-node \(step) 2>&1)\"")
+      #expect(run.status == 0, "\(run.output)")
+    }
+    #expect(
+      try pasted.run("cluster is_waiting_for_restore 'step disk failed: /dev/xvdf holds other data.'").status == 1
+    )
+  }
+
+  @Test(arguments: [("1 2", ""), ("2 3", "0.log\n")])
+  func `the boot waits while a listed broker's copy of the metadata is deleted, and no other log is`(
+    listed: String,
+    kept: String
+  ) throws {
+    let run = try machine().run(
+      """
+      \(Machine.mount)
+      for log in {kafka,controller}-data/__cluster_metadata-0 kafka-data/orders-0; do mkdir -p /data/$log; touch /data/$log/0.log; done
+      mountpoint() { [ -e /mounted ]; }; systemctl() { :; }; export -f mountpoint systemctl
+      cluster discard_metadata_after_mount \(listed)
+      timeout 1 kafka-node directories &> /dev/null || echo waited
+      touch /mounted
+      kafka-node directories > /dev/null
+      ls /data/controller-data/*/0.log /data/kafka-data/orders-0/0.log > /dev/null && ls /data/kafka-data/__cluster_metadata-0
+      """
+    )
+    #expect(run.output == "waited\n\(kept)", "\(run.output)")
+    #expect(run.status == 0, "\(run.output)")
+  }
+
+  @Test(arguments: [
+    "Received request or response with leader OptionalInt[10002] and epoch 4 which is inconsistent with current leader",
+    "java.io.IOException: Leaders epoch, 5 is less than accepted epoch, 6",
+    "Attempt to truncate to offset 702, which is below the current high watermark 824",
+  ])
+  func `a node whose metadata conflicts with the quorum's is sent to the manual`(line: String) throws {
+    let machine = try machine()
+    try machine.write("\(line)\n", to: "/message")
+    let run = try machine.run("\(Self.healthyBroker); cp /message /logs; cluster find_causes")
+    #expect(run.output.hasSuffix("help A voter that cannot join\n"), "\(run.output)")
   }
 
   @Test func `a refused election names the broker that is down`() throws {

@@ -23,7 +23,8 @@ extension ClusterScript {
     parts += [.connect, .users, .status, .fullDisk, .logs, .stop, .shell] + (hasUI ? [.ui] : [])
     parts += cluster.forwardedListener == nil ? [.noTunnel] : [.tunnel, .tunnelSessions]
     if hasUI || cluster.forwardedListener != nil { parts.append(.forward) }
-    parts += [.replace, .successor, .backups, .backupChoice, .restore, .roll, .images, .move, .delete, .caRemoval]
+    parts += [.replace, .successor, .backups, .backupChoice, .restore, .startOrder]
+    parts += [.roll, .images, .move, .delete, .caRemoval]
     if cluster.isSecured { parts.append(.renew) }
     parts +=
       cluster.security?.parameter != nil ? [.caParameter] : [.noCaParameter] + (cluster.isSecured ? [.caFile] : [])

@@ -33,6 +33,7 @@ extension ClusterScript {
     let settings: [Setting] = [
       ("NODES", nodes.joined(separator: "\n")),
       ("VOTERS", cluster.quorum.map { String($0.id) }.joined(separator: " ")),
+      ("METADATA_COPIES", nodesWithMetadataCopy(in: cluster).map { String($0.id) }.joined(separator: " ")),
       ("CLUSTER", cluster.name),
       ("STACK", cluster.stackName),
       ("CLUSTER_ID", cluster.explicitClusterID?.value ?? ""),
@@ -85,6 +86,11 @@ extension ClusterScript {
     return settings + userInterfaces(of: cluster) + settingsOfTunnel(of: cluster) + settingsOfGrowth(of: cluster)
       + (cluster.route == .cloudFormation ? [("PARAMETERS", parameters(of: cluster))] : [])
       + awsCLISettings(of: cluster) + AccountSettings.all(of: cluster)
+  }
+
+  /// The nodes whose broker keeps a copy of the KRaft metadata log that is not a voter's.
+  private static func nodesWithMetadataCopy(in cluster: Cluster) -> [ClusterNode] {
+    cluster.mode == .kraft ? cluster.nodes.filter { !$0.isBrokerController } : []
   }
 
   /// What the release no longer accepts in a topic that an earlier release created.

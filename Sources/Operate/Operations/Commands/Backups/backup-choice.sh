@@ -1,7 +1,7 @@
 # Chooses the backup that `restore` uses.
 # choose_backup LIMIT: sets `time`, `fits` and `requires` (see list_backups), and `sources` to rows of "BROKER SOURCE SIZE".
 choose_backup() {
-  local listed chosen newer
+  local listed chosen newer missing misplaced
   load_backups
   listed=$(list_backups time,kind,missing,fits,requires)
   # To restore set-aside volumes, the user must give their exact time. A backup that does not fit may be complete for its own files.
@@ -10,6 +10,8 @@ choose_backup() {
     $2 == "volumes" ? $1 == limit : substr($1, 1, length(limit)) <= limit { last = $1 " " $4 " " $5 }
     END { print last }' <<< "$listed")
   read -r time fits requires <<< "$chosen"
+  missing=$(select_rows 'time kind missing fits' missing "time=$1" kind=volumes missing!=- fits!=no <<< "$listed")
+  [ -z "$missing" ] || fail "the volumes that were set aside at $1 lack broker $missing. Run $self restore to list the backups."
   # Set-aside volumes are a backup only once, and a repeated command must not fall back to older data.
   if [ "$time" != "$1" ] && has_recorded "restored $1"; then
     fail "the backup of $1 was already restored, and no longer exists. Run $self restore to list the backups."
@@ -18,10 +20,17 @@ choose_backup() {
   if [ "$fits" = no ]; then refuse_backup "$(select_rows 'time kind missing fits' time kind!=volumes missing=- fits!=no <<< "$listed" | tail -n 1)"; fi
   newer=$(awk -v limit="$1" -v time="$time" '$2 != "volumes" && $1 > time && substr($1, 1, length(limit)) <= limit {print $1}' <<< "$listed" | xargs)
   if [ "$newer" ]; then plan_step "Skip these newer backups, because they lack a broker: $newer."; fi
-  sources=$(choose_sources)
+  misplaced=$(list_misplaced_volumes)
+  sources=$(choose_sources "source!=$misplaced")
   # Don't reuse a volume from an earlier restore of these snapshots if a broker has used it since.
-  if [[ $sources = *snap-* ]]; then sources=$(choose_sources "source!=$(volumes id)"); fi
+  if [[ $sources = *snap-* ]]; then sources=$(choose_sources "source!=$misplaced $(volumes id)"); fi
   (($(wc -l <<< "$sources") == $(wc -w <<< "$BROKERS"))) || fail "the backup of $time is no longer complete. Choose another one."
+}
+
+# Prints the volumes that an interrupted run has created in a zone that their broker has left since, as after an outage.
+list_misplaced_volumes() {
+  local broker
+  for broker in $(nodes broker zone!=-); do restore_volumes id "broker=$broker" started!=None "zone!=$(node "$broker" zone)"; done
 }
 
 # BACKUPS lists volumes before snapshots, so the volumes of an interrupted run are reused. A copy of a volume can have its tags (AWS Backup

@@ -1,21 +1,27 @@
 # Lists the backups, and decides which fit the rendered files.
 # Sets BACKUPS to one row per snapshot or set-aside volume. Rows with the same time form one backup. `origin` is the volume whose data a
-# row holds, and `requires` is that volume's tag kafka-requires.
+# row holds, and `requires` is that volume's tag kafka-requires. `taken` is the time of the data, and `started` that of the snapshot.
 load_backups() {
   load_snapshots
   BACKUPS=$(
-    restore_volumes time,broker,id,size,time,id,requires state!=error | sed 's/$/ None volumes/'
-    snapshots final,broker,id,size,final,volume,requires,stage state=completed final!=None | sed 's/$/ final/'
+    restore_volumes time,broker,id,size,time,id,requires,started state!=error | sed 's/$/ None volumes/'
+    snapshots final,broker,id,size,final,volume,requires,started,stage state=completed final!=None | sed 's/$/ final/'
     # Snapshots that start within one hour form one backup (Data Lifecycle Manager API reference, CreateRule).
     snapshots started,broker,id,size,volume,requires state=completed backup!=None | sort | awk '
       function flush(volume) { for (volume in rows) print time, rows[volume], "None daily"; split("", rows) }
       { minute = substr($1, 12, 2) * 60 + substr($1, 15, 2) }
       substr($1, 1, 10) != substr(time, 1, 10) || minute - start >= 60 || $5 in rows { flush(); start = minute }
-      { time = substr($1, 1, 16); rows[$5] = $2 " " $3 " " $4 " " substr($1, 1, 19) " " $5 " " $6 }
+      { time = substr($1, 1, 16); rows[$5] = $2 " " $3 " " $4 " " substr($1, 1, 19) " " $5 " " $6 " " $1 }
       END { flush() }'
   )
 }
-backups() { select_rows 'time broker source size taken origin requires stage kind' "$@" <<< "$BACKUPS"; }
+backups() { select_rows 'time broker source size taken origin requires started stage kind' "$@" <<< "$BACKUPS"; }
+
+# backup_period TIME: prints from when to when the data of that backup was taken.
+backup_period() {
+  { backups taken "time=$1" kind!=volumes | grep . || backups started "time=$1" started!=None | grep . || echo "$1"; } | cut -c -19 |
+    LC_ALL=C sort -u | awk 'NR == 1 {oldest = $0} {newest = $0} END {print (NR > 1 ? "from " oldest " to " : "at ") newest}'
+}
 
 # Prints one row per backup, oldest first. `missing` lists the brokers that are not in the backup, or is "-". For `fits` and `requires`,
 # see print_fit.
@@ -84,6 +90,8 @@ print_backups() {
     esac
     if [ "$fits" = no ]; then line="$line, does not fit the rendered files"; fi
     echo "$line"
+    # Scripts pass a line of the standard output to `restore`.
+    if [ "$kind" = daily ]; then log "  taken $(backup_period "$time")"; fi
   done
 }
 

@@ -7,7 +7,7 @@ time='' fits='' requires='' sources='' restored='' outdated='' stale='' terminat
 ##   The current volumes are kept. A backup that does not fit the rendered files is refused. Without TIME, list the backups.
 ##   To bring back only one topic, see docs/restore-topic.md instead.
 run_restore() {
-  local strays saved
+  local strays saved incomplete
   local format='^20[0-9]{2}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])(T([01][0-9]|2[0-3])(:[0-5][0-9]){0,2}[.0-9]*(Z|[+]00:00)?)?$'
   if [ -z "${1-}" ]; then print_backups; return; fi
   [[ $1 =~ $format ]] || usage_error "invalid time $1. Use 2026-12-21 or 2026-12-21T03:01."
@@ -15,12 +15,15 @@ run_restore() {
   choose_backup "${1%%[.Z+]*}"
   restored=$(grep -o 'vol-[0-9a-f]*' <<< "$sources" | xargs) || true
   outdated=$(volumes id "id!=$restored" | xargs)
+  incomplete=$(nodes broker "broker=$(launched_brokers)" "broker!=$(volumes broker "id=$outdated")")
   stale=$(list_stale_instances)
+  choose_start_order
   check_restore
   plan_restore
   review_plan
 
   create_restored_volumes
+  set_aside_abandoned
   prepare_restore
   prepare_successors "$(instances broker "id=$stale" "broker=$BROKERS")"
   release_volumes
@@ -28,31 +31,36 @@ run_restore() {
   set_aside "$outdated" "$saved"
   log "Stopping Kafka. It is down until the restore finishes. If this command fails or is interrupted, run: $self restore $time"
   unfinished="Kafka was stopped, and the restore is not finished. To finish it, run: $self restore $time"
-  if [ "$outdated" ]; then unfinished+=$'\n'"To return to the previous data, run this with the previous files: $self restore $saved"; fi
+  if [ "$outdated" ] && [ -z "$incomplete" ]; then
+    unfinished+=$'\n'"To return to the previous data, run this with the previous files: $self restore $saved"
+  fi
   stop_stale_brokers
-  tag_restored_volumes
+  adopt_restored_volumes
+  resume_deployment
   deploy_before_terminating
   strays=$(join_stray_instances)
   terminate_stale_instances "$stale $strays"
   launch_instances "$BROKERS"
 
   log "Waiting for the brokers"
+  if [ "$early_brokers" ]; then wait_until start_in_order; fi
   wait_healthy '' accept_copies
+  wait_until have_voters_joined
   unfinished=''
   if [ "$SECURED" ]; then reconcile_passwords; fi
   $RESTORE_REPAIR
   verify_restore
   check_backup_policy
+  log "$(describe_snapshot_times)"
   echo "Restored the cluster to $time (UTC). These volumes hold the previous data, and are billed until you delete them:"
   restore_volumes all "id!=$restored" | print_volumes
   is_stage 'done' || log "The stage $STAGE_NAME is not complete. To complete the stage, run $self roll."
 }
 
-# A node that starts later than the others can't tell that they were restored too.
-accept_copies() {
-  local instance
-  for instance in $(instances id state=running); do time_limit=$(at_most 30) call_node "$instance" accept_copy &> /dev/null || true; done
-}
+describe_snapshot_times() { echo "The backup was taken $(backup_period "$time") (UTC). Any partition can be as old as its oldest snapshot."; }
+
+# Whether an earlier run has already set the previous data aside, and given the brokers this backup.
+is_resuming() { [[ -z $outdated && $sources != *snap-* && -z $(restore_volumes id "id=$restored" role=old) ]]; }
 
 # Prints all instances, except those that an interrupted run has already given a restored volume and the rendered files.
 list_stale_instances() {
@@ -81,6 +89,7 @@ check_restore() {
   check_not_suspended None
   check_can_terminate "$(instances id "id=$stale" "broker!=$BROKERS")"
   load_deployment
+  check_group_zones "$(nodes broker zone!=-)" own
   check_ca_exists restored
 }
 
@@ -88,12 +97,13 @@ restore_zone() { { node "$1" zone && volumes zone "broker=$1" && restore_volumes
 
 plan_restore() {
   local broker source origin taken instance volume difference
-  if [ -z "$outdated$stale" ] && [ "$(volumes id "id=$restored" instance!=None)" ]; then
+  if [ -z "$outdated" ] && [ "$(volumes id "id=$restored" instance!=None)" ] && [ -z "$(instances id "id=$stale" disk!=None)" ]; then
     plan_step "Resume the restore to $time (UTC). Records written since it started are kept; to discard them, restore again afterwards."
   else
     plan_step "Restore to $time (UTC). Newer records, topics, users and offsets will be LOST, and Kafka will be down for several minutes."
     plan_question "Continue?"
   fi
+  plan_step "$(describe_snapshot_times)"
   if [ "$fits" = unknown ]; then
     plan_step "The backup does not record which files it requires. If the cluster has been grown, migrated, secured or upgraded since," \
       "use the files of that time instead."
@@ -108,8 +118,10 @@ plan_restore() {
   for broker in $(backups broker "time=$time" "broker!=$BROKERS" | sort -un); do
     plan_step "Broker $broker is not restored, because it is no longer in the profile."
   done
+  plan_start_order
   plan_action untag "$restored" "Remove the tag kafka-restore from $restored at the end."
   plan_set_aside "$outdated"
+  plan_abandoned
   plan_step "Deploy the rendered files. That plan depends on the restored volumes, so it is shown once they exist."
   plan_ca
   plan_restore_deploy "$sources"
@@ -137,15 +149,17 @@ plan_restore() {
 
 # Creates volumes from the snapshots, and sets `sources` to "BROKER VOLUME" rows. No node can claim these volumes yet.
 create_restored_volumes() {
-  local broker source size settings recorded created=''
+  local broker source size started progress settings recorded created=''
   while read -r broker source size; do
+    started=$(snapshot_start "$broker")
+    progress=new/$broker/$time${started:+/$started}
     if [[ $source = vol-* ]]; then
-      tag_restore "$source" "new/$broker/$time"
+      tag_restore "$source" "$progress"
     else
       settings=$(awk -v least="$size" '$NF < least + 0 {$NF = least} {print}' <<< "$VOLUME")
       recorded=$(snapshots requires "id=$source" requires!=None)
       # Drop --no-encrypted: a volume from an encrypted snapshot is always encrypted.
-      source=$(create_volume "$broker" "kafka-restore new/$broker/$time ${recorded:+kafka-requires $recorded}" --snapshot-id "$source" \
+      source=$(create_volume "$broker" "kafka-restore $progress ${recorded:+kafka-requires $recorded}" --snapshot-id "$source" \
         --availability-zone "$(restore_zone "$broker")" $settings ${ENCRYPTED/--no-encrypted/})
       [[ $source = vol-* ]] || fail "EC2 returned no volume for broker $broker. Run this command again."
       join_plan untag "$source" "Remove the tag kafka-restore from the new volume $source at the end."
@@ -181,12 +195,20 @@ stop_stale_brokers() {
   terminate_stale_instances "$unstopped"
 }
 
-tag_restored_volumes() {
+# tag_as_data_volume BROKER VOLUME: from now on, the broker's node can claim it.
+tag_as_data_volume() {
+  aws ec2 create-tags --resources "$2" --tags "Key=kafka-broker-id,Value=$1" ${BACKUP_TAG:+"Key=kafka-backup,Value=$BACKUP_TAG"}
+}
+
+# Makes the restored volumes the brokers' data volumes. If they need an order, start_in_order tags them.
+adopt_restored_volumes() {
   local broker volume
-  while read -r broker volume; do
-    aws ec2 create-tags --resources "$volume" --tags "Key=kafka-broker-id,Value=$broker" ${BACKUP_TAG:+"Key=kafka-backup,Value=$BACKUP_TAG"}
-  done <<< "$sources"
-  # Wait until EC2 lists the restored volumes by tag; otherwise the deployment creates blank volumes.
+  if [ "$early_brokers" ]; then
+    ordered_volumes=$restored
+  else
+    while read -r broker volume; do tag_as_data_volume "$broker" "$volume"; done <<< "$sources"
+  fi
+  # Wait until the restored volumes are listed as data volumes; otherwise the deployment creates blank volumes.
   wait_until are_listed volumes "$restored"
   wait_until are_unlisted "$outdated"
   # The history must describe the restored data: a broker that it lists counts as lost if it has no volume.
@@ -209,6 +231,8 @@ deploy_before_terminating() {
   load_resources
   reopen_plan
   plan_deployment ''
+  [ -z "$(nodes broker "broker!=$(volumes broker "id=$restored")")" ] ||
+    fail "EC2 no longer lists all of $restored as usable, so the deployment would create a blank volume."
   needs_approval=''
   unseen=$(planned_ids delete '' | select_rows id all "id!=$shown" | paste -sd ' ' -)
   if [ "$unseen" ]; then plan_question "The first plan did not show that this deletes or replaces $unseen. Continue?" none; fi
@@ -253,12 +277,31 @@ terminate_stale_instances() {
   done
 }
 
+# With TLS, only its own node can tell whether a ZooKeeper server has joined.
+have_voters_joined() {
+  local broker instance problem
+  load_resources
+  for broker in $VOTERS; do
+    instance=$(instances id "broker=$broker" state=running | first)
+    [ "$instance" ] || unmet "broker $broker has no running instance" || return
+    problem=$(call_node "$instance" check_own_voter 2> "$scratch/error") || problem="its node is unreachable: $(tail -n 1 "$scratch/error")"
+    [ -z "$problem" ] || unmet "broker $broker: $(first <<< "$problem")" || return
+  done
+}
+
 verify_restore() {
-  local lost
+  local lost newest
   verify_deployment
   verify_brokers "$BROKERS"
   verify are_restored_volumes_in_use
-  lost=$(find_lost_topics)
+  lost=$(find_lost_topics "$BROKERS")
+  # Only the newest voter's volume is from the same moment as the cluster's metadata.
+  if [[ $lost && $newest_voter && $fits = yes ]]; then
+    newest=$(find_lost_topics "$newest_voter")
+    [ "$newest" ] || log "Warning: these topics were created or deleted while the snapshots were taken, and are not restored: $lost." \
+      "To get one back, see docs/restore-topic.md."
+    lost=$newest
+  fi
   remember "restored $time"
   remove_tags "$restored" kafka-restore
   [ -z "$lost" ] || fail "the restored volumes have data of these topics, but the cluster does not list them: $lost. Unless they were" \
@@ -266,9 +309,10 @@ verify_restore() {
     "Restore again with the files of that time, or return to the volumes that were set aside; $self restore lists them."
 }
 
+# find_lost_topics BROKERS
 find_lost_topics() {
   local broker instance lost=''
-  for broker in $BROKERS; do
+  for broker in $1; do
     instance=$(require_instance "$broker") || exit
     lost+=$'\n'$(call_node "$instance" list_lost_topics) || fail "could not compare the topics of broker $broker. Run this command again."
   done

@@ -1,4 +1,4 @@
-# On a node: stops Kafka for a restore, and checks the restored topics.
+# On a node: stops Kafka for a restore, prepares the restored volume, and checks the restored topics.
 # Prints the topics that have partitions on the data volume, but that the cluster does not list. A broker appends -stray to the directory
 # of such a partition when it starts (LogManager in Kafka). Older strays came with the backup; this instance wrote node.env.
 list_lost_topics() {
@@ -11,6 +11,26 @@ list_lost_topics() {
   done
   sed -E 's/\.[0-9a-f]{32}-stray$//' <<< "$stored" | sed -nE '/^__cluster_metadata-/d; s/-[0-9]+$//p' | sort -u |
     comm -23 - <(cut -d ' ' -f 1 <<< "$known" | sort)
+}
+
+# discard_metadata_after_mount BROKER...: a broker's copy of the metadata can be ahead of the restored quorum, which then reuses its offsets.
+# If this node is or becomes one of these brokers, a background job deletes the copy between the steps `mount` and `directories`. It holds
+# the lock of the latter (see call_step in kafka-node), so the boot waits for it, and needs nothing more from this script.
+discard_metadata_after_mount() {
+  # The profile's own scripts run before this service, and may reboot the node.
+  systemctl -q is-active kafka-node-boot || fail "it is still booting"
+  install -dm 700 /run/kafka-node && exec 8> /run/kafka-node/directories.lock || return
+  if ! flock -n 8 || mountpoint -q "$MOUNT"; then return 0; fi
+  # In a process group of its own, the job outlives this call.
+  set -m
+  (
+    trap '' HUP
+    until mountpoint -q "$MOUNT"; do sleep 1; done
+    # shellcheck source=/dev/null  # The step `claim` may have added the broker id.
+    . /etc/kafka-node/node.env
+    # The parent directory may be immutable.
+    if [[ " $* " = *" $BROKER_ID "* ]]; then rm -f "$MOUNT"/kafka-data/__cluster_metadata-0/*; fi
+  ) < /dev/null &> /dev/null &
 }
 
 # Stops the boot steps first, because they would start the containers again.

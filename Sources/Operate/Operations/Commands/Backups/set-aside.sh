@@ -1,6 +1,7 @@
 # Sets data volumes aside, and takes snapshots.
-# The tag kafka-restore=ROLE/BROKER/TIME records the progress of a restore. The role is `new` for a volume that is being
-# restored, and `old` for a volume that was set aside. TIME is the timestamp of the volume's data.
+# The tag kafka-restore=ROLE/BROKER/TIME[/STARTED] records the progress of a restore. The role is `new` for a volume that is being
+# restored, and `old` for a volume that was set aside. TIME is the timestamp of the volume's data. STARTED is that of the snapshot from
+# which the volume was created, and which may expire before the restore is finished.
 tag_restore() { aws ec2 create-tags --resources "$1" --tags "Key=kafka-restore,Value=$2"; }
 
 # plan_set_aside VOLUMES
@@ -22,6 +23,23 @@ set_aside() {
   done
   # Untag all volumes in one call, so that an interruption cannot leave only some of them tagged.
   remove_tags "$1" kafka-broker-id kafka-backup
+}
+
+# Prints the volumes that an abandoned restore has not given to a broker. With the role `new`, they would name the wrong restore as pending.
+abandoned_volumes() { restore_volumes "$1" role=new "id!=$restored $(volumes id)"; }
+
+plan_abandoned() {
+  local abandoned
+  abandoned=$(abandoned_volumes id | xargs)
+  if [ "$abandoned" ]; then plan_step "Set aside $abandoned, which an earlier restore has not used. They are kept, and still billed."; fi
+}
+
+set_aside_abandoned() {
+  local volume broker time started
+  abandoned_volumes id,broker,time,started | while read -r volume broker time started; do
+    started=${started#None}
+    tag_restore "$volume" "old/$broker/$time${started:+/$started}"
+  done
 }
 
 # Exits if a restore was interrupted after it set the volumes aside. Any command except restore or delete would give the brokers blank

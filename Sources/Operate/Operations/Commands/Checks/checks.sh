@@ -13,6 +13,21 @@ check_zones() {
   done <<< "$1"
 }
 
+# check_group_zones BROKERS [own]: exits unless the brokers' Auto Scaling groups can launch in the new zones. With `own`, checks only the
+# user's own groups, which no deployment updates.
+check_group_zones() {
+  local broker group zones
+  if [[ ${2-} && $SCALING_GROUPS ]]; then return; fi
+  for broker in $1; do
+    for group in $(instances group "broker=$broker" group!=None | grep . || echo "${pasted_group-}"); do
+      zones=$(describe_group "$group" 'AvailabilityZones[]') || exit
+      grep -qwF "$(node "$broker" zone)" <<< "$zones" ||
+        fail "the Auto Scaling group $group cannot launch in $(node "$broker" zone). Suspend its process AZRebalance, replace its subnet" \
+          "in the old zone with one in the new zone, and run this command again."
+    done
+  done
+}
+
 # check_successors BROKERS: exits unless their instances can be terminated, and new ones can be launched.
 check_successors() {
   local outdated

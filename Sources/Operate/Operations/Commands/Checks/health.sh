@@ -29,7 +29,7 @@ check_and_repair() {
   fi
   problems=$unmet_reason healthy_since=''
   for repair in "${@:3}"; do "$repair" "$problems"; done
-  if ((SECONDS >= next_report)); then report_boot_errors && next_report=$((SECONDS + 30)); fi
+  report_boot_errors_if_due
   unmet "$problems"
 }
 
@@ -58,12 +58,15 @@ ask_another_node() {
   echo "$problems"
 }
 
+report_boot_errors_if_due() { if ((SECONDS >= next_report)); then report_boot_errors && next_report=$((SECONDS + 30)); fi; }
+
 # Prints the boot errors of new instances, once each.
 report_boot_errors() {
   local broker instance text
   instances broker,id state=running | while read -r broker instance; do
     is_new "$instance" || continue
     text=$(print_boot_error "$instance")
+    if [ "$ordered_volumes" ] && is_waiting_for_restore "$text"; then continue; fi
     if [ "$text" ]; then log_once "Broker ${broker/None/without an ID} ($instance) is retrying: $text"; fi
     # The nodes' policy selects the key by its alias (KMS developer guide, "ABAC for AWS KMS").
     if [[ $text = *'could not read the CA parameter'* ]]; then log_once "That is normal for five minutes after the CA's KMS key was created."; fi
@@ -71,6 +74,9 @@ report_boot_errors() {
   report_launch_errors
   stuck_volume_advice "$BROKERS" | while read -r text; do log_once "$text"; done
 }
+
+# is_waiting_for_restore BOOT_ERROR: `restore` ends these waits itself, and their advice would break its order.
+is_waiting_for_restore() { [[ $1 =~ no\ data\ volume\ is\ available|no\ volume\ is\ attached|has\ a\ copy ]]; }
 
 # Whether the instance was launched or started less than two hours ago.
 is_new() { (($(hours_since "$(instances launched "id=$1")") < 2)); }

@@ -2,7 +2,7 @@
 # Loads the cluster's AWS resources into tables, which the commands query by column name (see select_rows). The AWS CLI prints None for a
 # missing value.
 OWN_IDS=${CLUSTER_ID:-None}
-VOLUME_COLUMNS='broker id instance state zone size created volume-type iops throughput cluster_id backup requires role time'
+VOLUME_COLUMNS='broker id instance state zone size created volume-type iops throughput cluster_id backup requires role time started'
 INSTANCE_COLUMNS='broker id state address type group zone cluster_id launched image subnet vpc disk stopped security_groups'
 SNAPSHOT_COLUMNS='broker id started size volume state backup cluster_id final requires stage'
 volumes() { select_rows "$VOLUME_COLUMNS" "$@" <<< "$DATA_VOLUMES"; }
@@ -18,6 +18,8 @@ groups_of() { if [[ $SCALING_GROUPS || $group_state = ours ]]; then nodes direct
 tag_query() { echo "Tags[?Key=='$1']|[0].Value"; }
 
 listed_instances='' listed_volumes=''
+# The restored volumes that count as data volumes even before they have the tag kafka-broker-id (see start-order.sh).
+ordered_volumes=''
 
 # relist PREVIOUS COMMAND...: prints the rows of COMMAND, whose second column is an ID. An answer can omit a resource that exists (EC2 API
 # reference, "Eventual consistency"), so a resource of the PREVIOUS rows counts as gone only if two answers in a row omit it.
@@ -69,8 +71,10 @@ load_volumes() {
   listed_volumes=$listed
   own=$(select_rows "$VOLUME_COLUMNS" all "cluster_id=$OWN_IDS" <<< "$listed")
   DATA_VOLUMES=$(select_rows "$VOLUME_COLUMNS" all broker!=None state!=error <<< "$own" | sort -n)
-  # The last column is the tag kafka-restore, ROLE/BROKER/TIME (see set_aside).
-  RESTORE_VOLUMES=$(awk 'split($NF, tag, "/") == 3 {$1 = tag[2]; $NF = tag[1] " " tag[3]; print}' <<< "$own" | sort -n)
+  # The last column is the tag kafka-restore, ROLE/BROKER/TIME[/STARTED] (see tag_restore).
+  RESTORE_VOLUMES=$(awk 'split($NF "/None", tag, "/") > 3 {$1 = tag[2]; $NF = tag[1] " " tag[3] " " tag[4]; print}' <<< "$own" | sort -n)
+  WITHHELD_VOLUMES=${ordered_volumes:+$(restore_volumes id "id=$ordered_volumes" "id!=$(volumes id)" state!=error)}
+  if [ "$WITHHELD_VOLUMES" ]; then DATA_VOLUMES=$({ volumes all && restore_volumes all "id=$WITHHELD_VOLUMES"; } | sort -n); fi
   WITHOUT_ID=$(select_rows "$VOLUME_COLUMNS" id cluster_id=None <<< "$listed")
   if [ "$(select_rows "$VOLUME_COLUMNS" id "cluster_id=${CLUSTER_ID:-None}" <<< "$listed")" ]; then WITHOUT_ID=''; fi
 }
@@ -80,6 +84,8 @@ load_snapshots() {
     --query "Snapshots[].[$(tag_query kafka-broker-id), SnapshotId, StartTime, VolumeSize, VolumeId, State,
       $(tag_query kafka-backup), $(tag_query kafka-cluster-id), $(tag_query kafka-final), $(tag_query kafka-requires),
       $(tag_query kafka-stage)]") || exit
+  # Versions 1 and 2 of the AWS CLI write UTC differently.
+  SNAPSHOTS=$(awk '{sub(/(Z|[+]00:00)$/, "", $3); print}' <<< "$SNAPSHOTS")
   FOREIGN_SNAPSHOTS=$(snapshots id "cluster_id!=$OWN_IDS None" broker!=None)
   SNAPSHOTS=$(snapshots all "cluster_id=$OWN_IDS" broker!=None)
 }

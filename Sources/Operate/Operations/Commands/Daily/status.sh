@@ -98,6 +98,10 @@ advise() {
     echo "The instance is in $zone, but its data volume is in $(data_zone "$1"). Run $self replace $1"
     return
   fi
+  if [[ $summary != up,* && $(restore_volumes id "broker=$1" role=new) && -z $(volumes id "broker=$1") ]]; then
+    echo "It waits for its restored volume, which $self restore gives it in turn. Do not tag or attach the volume yourself"
+    return
+  fi
   if advise_on_disks "$1" "$3"; then return; fi
   case $summary in
     'no instance') advise_on_missing_instance "$1" ;;

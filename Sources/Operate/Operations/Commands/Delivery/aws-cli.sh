@@ -44,6 +44,7 @@ plan_restore_deploy() {
 }
 
 prepare_restore() { make_launch_resources; }
+resume_deployment() { :; }
 
 # Plans what a new instance needs, apart from its volume.
 plan_launch_resources() {

@@ -2,6 +2,8 @@
 # The ARN of the change set that has been shown but not yet executed.
 change_set=''
 exit_hooks+=' discard_change_set'
+# Whether the deployment of an interrupted restore is still in progress.
+is_stack_waiting=''
 # A stack must keep resources of these types when it removes or replaces them.
 RETAINED_TYPES=' AWS::EC2::Volume AWS::KMS::Key '
 # CloudFormation looks up only the values of AWS-specific parameter types, not of a String (its user guide, "Parameters syntax").
@@ -199,16 +201,34 @@ plan_stack_changes() {
 
 # Plans to delete the stack's resources that the rendered template lacks.
 plan_restore_deploy() {
-  local resources resource id type
+  local pending resources resource id type
+  # The stack would wait for the signals of brokers that only this command can start.
+  pending=$(restore_volumes time role=new | first)
+  if [[ $pending && ($state = CREATE_IN_PROGRESS* || $state = UPDATE_IN_PROGRESS*) && -z $(volumes id role=None) ]]; then
+    is_resuming || fail "the stack $STACK is waiting for the brokers of an interrupted restore. Finish that first: $self restore $pending"
+    plan_step "Finish the deployment of the stack $STACK, which is waiting for the brokers."
+    is_stack_waiting=yes
+    return
+  fi
   wait_for_stack
   check_stack_updatable
-  if ! is_deployed; then return; fi
+  if ! is_deployed; then
+    [[ -z $CLAIMS || $PARAMETERS = *VolumeId* ]] || fail "a new stack with so many brokers in one group creates blank volumes, on which" \
+      "the brokers would start. Run $self launch --blank-volumes first, and then this command again."
+    return
+  fi
   try_change_set "$1"
   resources=$(stack_resources name,id,type status!=DELETE_COMPLETE)
   while read -r resource id type; do
     if [ -z "$resource" ] || grep -q "^  $resource:" cloudformation.yaml; then continue; fi
     plan_resource_deletion "$resource" "$type" "$id" Delete
   done <<< "$resources"
+}
+
+resume_deployment() {
+  if [ -z "$is_stack_waiting" ]; then return; fi
+  terminate_stale_instances "$stale"
+  while_watching wait_for_stack
 }
 
 # try_change_set SOURCES: plans the changes of a change set like the one for the restored volumes, or exits if CloudFormation rejects it.

@@ -6,6 +6,7 @@
 #   deploy                       applies that plan, and replaces no instance
 #   plan_restore_deploy SOURCES  plans and checks as much of a deployment as is possible before the restored volumes exist
 #   prepare_restore              applies the part of that plan that needs no stopped Kafka
+#   resume_deployment            lets the brokers start that the deployment of an interrupted restore is still waiting for
 #   check_network                looks up the cluster's security group, and exits if another one has its name
 #   successor_groups BROKER      prints the security groups of its next instance, unless the launch template alone decides
 #   prepare_successors BROKERS   exits if EC2 would reject their next instances, and records what those must keep

@@ -48,12 +48,24 @@ plan_deploy() {
   fi
   if [ "$new_image" ]; then arguments=$(select_rows 'name path address' address <<< "$IMAGES" | sed 's/^/-replace=/'); fi
   saved_plan=$scratch/terraform.plan
+  if [[ $CLAIMS && $WITHHELD_VOLUMES ]]; then write_override; else remove_override; fi
   terraform_plan -detailed-exitcode -out="$saved_plan" $arguments >&2 || status=$?
+  remove_override
   [ $status = 0 ] || [ $status = 2 ] || fail "terraform plan failed. Fix the error shown above, then run this command again."
   plan_terraform_changes
   if [ "$state" ]; then plan_terraform_risks; fi
   if [[ $apply_arguments = *" -auto-approve "* ]]; then needs_approval=''; elif [ $status = 2 ]; then needs_approval=yes; fi
 }
+
+# Keeps Terraform from tagging the volumes that a restore withholds. A saved plan includes its configuration, so the file is needed only
+# for planning. Its list replaces the module's ignore_changes (Terraform's documentation, "Override Files").
+OVERRIDE_FILE=terraform/kafka/restore_override.tf
+exit_hooks+=' remove_override'
+write_override() {
+  printf 'resource "aws_ebs_volume" "broker_%s" {\n  lifecycle {\n    ignore_changes = [tags, tags_all, final_snapshot, kms_key_id]\n  }\n}\n' \
+    $(volumes broker "id=$WITHHELD_VOLUMES") > $OVERRIDE_FILE
+}
+remove_override() { rm -f $OVERRIDE_FILE; }
 
 # Passes TF_CLI_ARGS_apply, because `terraform apply` rejects planning options with a saved plan.
 terraform_plan() {
@@ -131,7 +143,8 @@ plan_terraform_risks() {
 
 # Plans to delete the module's resources that the rendered files lack.
 plan_restore_deploy() {
-  local rendered address
+  local rendered address source size
+  while read -r _ source size; do check_not_shrunk "$source" "$size"; done <<< "$1"
   # A full plan would refuse to replace a volume whose zone has changed.
   terraform_plan -refresh-only > /dev/null || fail "terraform plan failed. Fix the error shown above, then run this command again."
   # The deployment imports the restored volumes, and the CA's key if the files still use it.
@@ -154,6 +167,9 @@ apply_saved_plan() {
   changes=$(terraform_changes) || return
   apply_terraform_plan "$saved_plan" "$(sed -nE 's/^(Delete|Replace) //p' <<< "$changes")"
 }
+
+# An apply ends with the command that runs it.
+resume_deployment() { :; }
 
 # The module creates and enlarges the volumes.
 create_volumes() { :; }

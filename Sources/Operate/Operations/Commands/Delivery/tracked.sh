@@ -32,7 +32,7 @@ check_not_shrunk() {
 }
 
 # while_watching COMMAND...: runs the deployment COMMAND, which blocks until the brokers are up. In the background, creates the CA and
-# volumes, and prints boot errors before a rollback can terminate the instances.
+# volumes, starts restored brokers, and prints boot errors before a rollback can terminate the instances.
 while_watching() {
   local ca_job watcher status=0
   create_ca &
@@ -60,6 +60,7 @@ watch_deployment() {
     (
       load_resources
       report_boot_errors
+      if [ "$name" = restore ]; then continue_restore; fi
       [ "$held" ] && elect_without_held || exit
       create_volumes "$held"
     ) || true

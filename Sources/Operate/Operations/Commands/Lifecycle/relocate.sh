@@ -95,21 +95,6 @@ check_relocation() {
   [ -z "$problems" ] || fail "broker ${1// /, } cannot move without its data volume yet: ${problems//$'\n'/; }. Check $self status."
 }
 
-# check_group_zones BROKERS [own]: exits unless the brokers' Auto Scaling groups can launch in the new zones. With `own`, checks only the
-# user's own groups, which no deployment updates.
-check_group_zones() {
-  local broker group zones
-  if [[ ${2-} && $SCALING_GROUPS ]]; then return; fi
-  for broker in $1; do
-    for group in $(instances group "broker=$broker" group!=None); do
-      zones=$(describe_group "$group" 'AvailabilityZones[]') || exit
-      grep -qwF "$(node "$broker" zone)" <<< "$zones" ||
-        fail "the Auto Scaling group $group cannot launch in $(node "$broker" zone). Suspend its process AZRebalance, replace its subnet" \
-          "in the old zone with one in the new zone, and run this command again."
-    done
-  done
-}
-
 # terminate_relocated_instances BROKERS PLANNED_INSTANCES
 terminate_relocated_instances() {
   local instance ids launched

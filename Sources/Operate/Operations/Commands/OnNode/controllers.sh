@@ -27,6 +27,9 @@ check_voters() {
   done
 }
 
+# check_quorum already covers every voter.
+check_own_voter() { :; }
+
 is_quorum_leader() { describe_quorum | grep -E "^($1|$(($1 + 10000)))[^0-9].*Leader" > /dev/null; }
 
 # Prints "ID ROLE STATE DIRECTORY" for each voter and observer. STATE is current, lagging (by more than two records), or silent (for 15

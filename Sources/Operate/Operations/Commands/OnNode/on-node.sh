@@ -157,6 +157,7 @@ find_causes() {
     s/.*UnknownHostException: ([^ :]+).*/\1 does not resolve. Create its DNS record./p
     s/.*Recovering unflushed.*/Kafka is recovering its logs after an unclean shutdown. Wait, and do not restart other brokers./p
     s/.*chmod: .*kafka-data.*Operation not permitted.*/This instance lacks a fix, and cannot start. See: kafka-cloud-init help Operation not permitted/p
+    s/.*(inconsistent with current leader|is less than accepted epoch|below the current high watermark).*/This node's metadata conflicts with the quorum's. See: kafka-cloud-init help A voter that cannot join/p
     s/.*No space left on device.*/No space left on a volume. Enlarge it./p
     s/.*Killed process [0-9]+ \(java\).*/Linux killed a Java process for lack of memory. Set a smaller heap or a larger instance.type, render, and run roll./p
     s/^container ([^:]+): .*OutOfMemoryError: (Java heap|GC overhead).*/The container \1 ran out of heap. Raise services.\1.heap, render, and run roll./p

@@ -16,6 +16,15 @@ check_quorum() {
   done
 }
 
+# Reports if this node's ZooKeeper server, or during a migration its controller, has not joined its quorum.
+check_own_voter() {
+  local status
+  has_zookeeper_status Mode || echo "its ZooKeeper server is not in the quorum"
+  # A controller that cannot join exits again and again.
+  status=$(docker ps -a -f 'name=^controller$' --format '{{.Status}}') || return
+  [[ -z $status || $status =~ ^Up.*(minute|hour|day) ]] || echo "its controller has not been running for a minute"
+}
+
 # The servers of an ensemble are fixed.
 check_voters() { :; }
 
@@ -25,6 +34,9 @@ print_variable() {
   docker exec broker printenv "$1"
 }
 
-is_quorum_leader() {
-  docker exec zookeeper bash -c 'exec 3<> /dev/tcp/localhost/$ZOOKEEPER_CLIENT_PORT; echo srvr >&3; grep leader <&3' &> /dev/null
+is_quorum_leader() { has_zookeeper_status leader; }
+
+# has_zookeeper_status WORD: searches the statistics of this node's server, which it has only as part of a quorum.
+has_zookeeper_status() {
+  docker exec zookeeper bash -c 'exec 3<> /dev/tcp/localhost/$ZOOKEEPER_CLIENT_PORT; echo srvr >&3; grep "$0" <&3' "$1" &> /dev/null
 }

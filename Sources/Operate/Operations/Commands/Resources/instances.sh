@@ -37,7 +37,8 @@ launch_instances() {
       aws ec2 start-instances --instance-ids "$instance" > /dev/null
     fi
     assigned="$assigned $instance"
-    if [ "$CLAIMS" ]; then continue; fi
+    # start_in_order attaches the volumes of a restore.
+    if [ "$CLAIMS$ordered_volumes" ]; then continue; fi
     volume=$(volume "$broker")
     if [ "$(volumes id "id=$volume" "instance!=$instance")" ]; then attach_volume "$volume" "$instance" & attaching="$attaching $!"; fi
   done

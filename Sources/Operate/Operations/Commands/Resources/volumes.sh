@@ -32,7 +32,7 @@ make_volumes() {
 # create_volumes BROKERS: creates a blank volume for each listed broker that has no volume.
 create_volumes() {
   local broker volume created=''
-  if [ -z "$CLAIMS" ]; then return; fi
+  if [[ -z $CLAIMS || $name = restore ]]; then return; fi
   for broker in $(nodes broker "broker=$1" "broker!=$(volumes broker)"); do
     volume=$(create_volume "$broker" "kafka-broker-id $broker ${BACKUP_TAG:+kafka-backup $BACKUP_TAG}" \
       --availability-zone "$(node "$broker" zone)" $VOLUME $ENCRYPTED) || exit
