@@ -311,6 +311,12 @@ package struct NewProfile: Sendable {
       reasons += "\n# A consumer that sets `client.rack` to its Availability Zone reads from a replica in that zone."
       properties["replica.selector.class"] = "org.apache.kafka.common.replica.RackAwareReplicaSelector"
     }
+    // Kafka acknowledges a record before Linux has written it, and relies on the other replicas meanwhile.
+    if brokers == 1 && !isForDevelopment {
+      reasons += "\n# Flush each write, or a power loss costs the last 35 seconds. That is slower, so delete"
+      reasons += " log.flush.interval.messages after growing to three brokers."
+      properties["log.flush.interval.messages"] = 1
+    }
     if isForDevelopment {
       reasons += "\n# For development: create a topic when a client first uses it, and keep segments and buffers small."
       properties["auto.create.topics.enable"] = true

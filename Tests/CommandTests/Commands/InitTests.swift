@@ -99,6 +99,16 @@ import Testing
     }
   }
 
+  @Test(arguments: [("--brokers 1", true), ("--brokers 1 --asg", true), ("--dev", false), ("--brokers 3", false)])
+  func `a single broker flushes each write, unless it is for development`(_ options: String, _ flushes: Bool) throws {
+    let arguments = ["init", "orders", "--zones", "us-east-1a"] + options.split(separator: " ").map(String.init)
+    #expect(try scratch.run(arguments).status == 0)
+    #expect(try scratch.run(["render", "orders"]).status == 0)
+    let file = try scratch.read("output/orders/broker-1/docker-compose.yml")
+    #expect(file.contains("KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1\n") == flushes)
+    #expect(try scratch.read("profiles/orders.yaml").contains("delete log.flush.interval.messages") == flushes)
+  }
+
   @Test func `a type with too little memory is rejected, and the suggested type passes check`() throws {
     let rejected = try scratch.run(["init", "orders", "--instance-type", "t4g.small"])
     #expect(rejected.status == 1 && rejected.errors.contains("help: use `t4g.medium`"), "\(rejected.errors)")
