@@ -1,9 +1,8 @@
 """Boot scenarios with the ordinary accidents of a running cluster, and the status that each must show."""
 import re
-import shutil
 from functools import partial
 
-from . import checks, network
+from . import checks, manual, network
 from .asg import Account
 from .blank import HAS_STARTED, check_records
 from .checks import expect, expect_match, wait_for_status
@@ -14,15 +13,6 @@ from .pasted import leave_free
 from .places import sh
 from .profile import settings
 from .runner import scenario
-from .volume import Volume
-
-
-def snapshot(lab: Lab, machine: Machine) -> Volume:
-    copy = lab.volume()
-    machine.out("fsfreeze --freeze /data")
-    shutil.copyfile(machine.volumes["data"].path, copy.path)
-    machine.out("fsfreeze --unfreeze /data")
-    return copy
 
 
 def stale_record(lab: Lab, machines: list[Machine]) -> None:
@@ -73,7 +63,7 @@ def few_replicas(_: Lab, machines: list[Machine]) -> None:
 
 
 def restored(lab: Lab, machines: list[Machine]) -> None:
-    copies = [snapshot(lab, machine) for machine in machines]
+    copies = [lab.copy(machine.volumes["data"]) for machine in machines]
     for machine, copy in zip(machines, copies, strict=True):
         machine.kill()
         machine.new_instance()
@@ -83,10 +73,34 @@ def restored(lab: Lab, machines: list[Machine]) -> None:
     check_records(lab, machines)
 
 
+def restore_by_hand(lab: Lab, machines: list[Machine]) -> None:
+    """Follows "Restore with your own tools" in docs/by-hand.md."""
+    copies = {machine: lab.copy(machine.volumes["data"]) for machine in machines}
+    for machine in machines:
+        machine.kill()
+        machine.detach()
+        machine.new_instance()
+        machine.power_on()
+    late, *early = machines
+    for machine in early:
+        machine.attach(copies[machine])
+
+    def has_started(machine: Machine) -> bool:
+        machine.out("grep -s 'has a copy' /run/kafka-node/steps/start && rm /data/.volume-id")
+        return HAS_STARTED in machine.console()
+    late.wait_until(lambda: any(not machine.run("kafka-node verify")[0] for machine in early if has_started(machine)), "the quorum")
+    late.out("systemctl stop kafka-node-boot")
+    late.attach(copies[late])
+    code, said = late.run(manual.block("docs/by-hand.md", "discard-metadata") + "ls /data/kafka-data/__cluster_metadata-0")
+    expect((code, said.endswith("is a mountpoint\n")), (0, True), f"the status, and whether the metadata is gone ({said[-800:]})")
+    late.wait_until(lambda: sum(map(has_started, machines)) == len(machines), "all brokers")
+    check_records(lab, machines)
+
+
 def older_snapshot(lab: Lab, machines: list[Machine], is_crash: bool) -> None:
     """Broker 3 stops last, and returns with a copy of its volume. After a crash it keeps its instance, whose Docker restarts the broker."""
     *others, last = machines
-    copy = snapshot(lab, last)
+    copy = lab.copy(last.volumes["data"])
     others[0].records = write_more(lab, others[0])
     for machine in others:
         # The pause lets the broker's session expire.
@@ -118,6 +132,7 @@ for name in ("zookeeper", "elr"):
         scenario("restored-zookeeper", "a whole cluster starts from snapshots without a further step", after=after)(restored)
     scenario(f"older-snapshot-{name}", "the broker that stopped last returns with an older snapshot; it waits, and no record is lost",
              after=after)(partial(older_snapshot, is_crash=name == "elr"))
+scenario("restored-by-hand", "a whole cluster is restored in the manual's order", after="blank-elr")(restore_by_hand)
 
 
 @scenario("full-root", "a broker that crashes on a full root volume starts again once there is space", options=settings("services=[zookeeper, broker]"))

@@ -1,7 +1,6 @@
 """The README of the committed cluster `asg`, followed against a local AWS API whose instances are machines of the lab."""
 import base64
 import contextlib
-import shutil
 import threading
 
 from . import checks, local_api, manual
@@ -93,10 +92,8 @@ class Account:
                 raise Failed(self.api.denials)
 
     def new_volume(self, id: str, name: str = "sdf") -> Volume:
-        volume = self.lab.volume(name=name, id=id)
-        if snapshot := self.snapshots.get(self.api.aws(f"ec2 describe-volumes --volume-ids {id}", "Volumes[].SnapshotId")):
-            shutil.copyfile(snapshot.path, volume.path)
-        return volume
+        snapshot = self.snapshots.get(self.api.aws(f"ec2 describe-volumes --volume-ids {id}", "Volumes[].SnapshotId"))
+        return self.lab.copy(snapshot, name, id) if snapshot else self.lab.volume(name=name, id=id)
 
     def apply(self) -> None:
         attached = dict(self.api.rows("ec2 describe-volumes --filters Name=tag-key,Values=kafka-broker-id", "Volumes[].Attachments[].[InstanceId, VolumeId]"))

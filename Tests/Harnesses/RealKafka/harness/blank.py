@@ -1,7 +1,6 @@
 """Boot scenarios in which brokers with blank volumes meet a cluster that has data."""
 import re
 import shlex
-import shutil
 import time
 from functools import partial
 
@@ -106,8 +105,7 @@ def lose_majority(lab: Lab, machines: list[Machine]) -> None:
     before = segments(survivor)
     for machine in machines:
         machine.kill()
-    snapshot = lab.volume()
-    shutil.copyfile(survivor.volumes["data"].path, snapshot.path)
+    snapshot = lab.copy(survivor.volumes["data"])
     for machine in lost:
         give_blank_volume(lab, machine)
         machine.power_on()

@@ -31,6 +31,9 @@ def check_cluster(lab, machines):
     checks.records_are_there(lab, machines[0], machines[0].records)
     if not machines[0].node.settings:
         expect(checks.verify(lab, wait="5m"), [], "failed verify checks")
+    # Later scenarios cut the power of all nodes, which only older records survive (docs/recover.md).
+    for machine in machines:
+        machine.write_back()
     return machines
 
 

@@ -89,10 +89,7 @@ class ConnectedWorkstation(Workstation):
         return snapshot
 
     def fill_snapshot(self, snapshot: str, machine: Machine) -> None:
-        self.snapshots[snapshot] = self.lab.volume()
-        self.on_node(machine, "fsfreeze --freeze /data")
-        shutil.copyfile(machine.volumes["data"].path, self.snapshots[snapshot].path)
-        self.on_node(machine, "fsfreeze --unfreeze /data")
+        self.snapshots[snapshot] = self.lab.copy(machine.volumes["data"])
 
     def start(self, node: Node, slot: int, instance: str) -> Machine:
         """cluster.sh knows its DNS records by the instances' addresses."""

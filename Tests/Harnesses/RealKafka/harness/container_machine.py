@@ -2,13 +2,15 @@
 
 It looks like a Xen instance, whose volumes are /dev/xvdf and so on: those need neither NVMe nor udev. guest/container-init sets it up.
 """
+import contextlib
 import os
 import pathlib
 import signal
 import subprocess
+import threading
 import time
 
-from . import cgroups
+from . import cgroups, storage
 from .machine import ENVIRONMENT, MASKED, PATIENCE, Failed, Machine
 from .places import guest, sh
 
@@ -40,11 +42,37 @@ class ContainerMachine(Machine):
                                         stdout=open(self.console_path, "a"), stderr=subprocess.STDOUT,
                                         env=os.environ | {"SYSTEMD_NSPAWN_UNIFIED_HIERARCHY": "1"})
         self.wait_for_shell()
+        self.written = time.monotonic()
+        threading.Thread(target=self.keep_writing_back, args=(self.process,), daemon=True).start()
+
+    def mounted_volumes(self) -> dict[int, pathlib.Path]:
+        """The mount point of each volume that has an XFS file system mounted, by its device number."""
+        leader, devices = self.leader(), {os.fstat(device.fileno()).st_rdev for device in self.devices.values()}
+        mounts = [line.split() for line in pathlib.Path(f"/proc/{leader}/mountinfo").read_text().splitlines() if " - xfs " in line] if leader else []
+        return {device: pathlib.Path(f"/proc/{leader}/root{words[4]}") for words in mounts
+                if (device := os.makedev(*map(int, words[2].split(":")))) in devices}
+
+    def write_back(self) -> None:
+        self.written = time.monotonic()
+        for mount_point in self.mounted_volumes().values():
+            storage.write_back(mount_point)
+
+    def keep_writing_back(self, process: subprocess.Popen) -> None:
+        while process.poll() is None:
+            if time.monotonic() > self.written + storage.WRITEBACK_SECONDS:
+                # The machine may be losing power or a volume.
+                with contextlib.suppress(OSError, RuntimeError, ValueError):
+                    self.write_back()
+            time.sleep(1)
 
     def kill(self):
-        """Kills all processes at once. Unlike in a power failure, what they have written is not lost."""
+        """Simulates a power failure, in which the volumes lose what Linux has not written. The root disk, a directory of the host, keeps it."""
         if self.is_on:
             if leader := self.leader():
+                # Kafka must not notice the failed volume, and tell the others.
+                self.out("pkill -STOP java")
+                for device, mount_point in self.mounted_volumes().items():
+                    storage.drop_unwritten(mount_point, device)
                 os.kill(leader, signal.SIGKILL)
             else:
                 self.process.kill()

@@ -26,7 +26,8 @@ STALL_SECONDS = 135
 def is_quorum_leader(machine: Machine) -> bool:
     if "zookeeper" in machine.node.services:
         return "Mode: leader" in machine.out("timeout 5 bash -c 'exec 3<> /dev/tcp/localhost/2181; echo srvr >&3; cat <&3'")
-    return f'"leaderId":{10000 + machine.node.id},' in machine.out("cat /data/controller-data/__cluster_metadata-0/quorum-state")
+    directory, voter = ("controller-data", 10000 + machine.node.id) if "controller" in machine.node.services else ("kafka-data", machine.node.id)
+    return f'"leaderId":{voter},' in machine.out(f"cat /data/{directory}/__cluster_metadata-0/quorum-state")
 
 
 def inject(fault: str, machine: Machine, seconds: int) -> None:

@@ -4,7 +4,7 @@ import pathlib
 import shutil
 import time
 
-from . import authority, container_images, internet, machine_image, metadata, network, profile, virtual_machine
+from . import authority, container_images, internet, machine_image, metadata, network, profile, storage, virtual_machine
 from .container_machine import ContainerMachine
 from .machine import Failed
 from .places import has_kafka_runtime, sh
@@ -25,6 +25,7 @@ class Lab:
         self.internet = internet.Internet(network.INTERNET, self.folder / "outside", authority.certificate(hosts, self.folder), self.folder / "repositories",
                                           report / "internet.log")
         metadata.serve(self.instances)
+        self.store = storage.mount_store(self.folder / "ebs")
         # systemd-nspawn expects a temporary file system here, and would leave files on the host.
         sh("mount", "--mkdir", "-t", "tmpfs", "tmpfs", "/run/systemd/nspawn")
 
@@ -51,10 +52,14 @@ class Lab:
         return machine
 
     def volume(self, state=None, name="sdf", id=None):
-        volume = Volume(self.folder, name, id)
+        volume = Volume(self.store, name, id)
         if state:
             state(volume)
         return volume
+
+    def copy(self, source: Volume, name: str = "sdf", id: str | None = None) -> Volume:
+        """Takes a snapshot of a volume, or creates a volume from a snapshot."""
+        return Volume(self.store, name, id, source)
 
     def note(self, text):
         """Adds an observation to the report."""
@@ -81,7 +86,7 @@ class Lab:
         for machine in self.machines:
             machine.kill()
             sh("rm", "-rf", "--one-file-system", machine.folder)
-        for volume in self.folder.glob("vol*"):
+        for volume in self.store.iterdir():
             volume.unlink()
         shutil.rmtree(self.folder / "work", ignore_errors=True)
         self.machines, self.notes = [], []

@@ -44,6 +44,7 @@ def relaunched(lab: Lab, machines: list[Machine]) -> None:
     """Leaves what a relaunch of the first broker to register leaves: a quorum that knows a broker, and no broker with data."""
     for machine in machines:
         machine.out("docker rm -f broker; find /data/kafka-data -mindepth 1 -delete")
+        machine.write_back()
     machines[2].kill()
     give_blank_volume(lab, machines[2])
     for machine in machines:

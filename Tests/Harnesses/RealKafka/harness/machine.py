@@ -76,6 +76,10 @@ class Machine:
         self.shut_down("reboot")
         self.power_on()
 
+    def write_back(self) -> None:
+        """Writes the page cache to the volumes, as Linux would within 35 seconds."""
+        self.out("sync")
+
     def attach(self, volume, port="data"):
         """Attaches a volume, to the running machine or for its next start."""
         self.volumes[port] = volume

@@ -227,6 +227,7 @@ def fill_and_back_up(lab: Lab, user: MovingWorkstation) -> list[str]:
     user.kafka(None, "write", DELETED, 0, "open", "plain")
     epochs = machine.out(f"tail -n +3 /data/kafka-data/{DELETED}-0/leader-epoch-checkpoint").splitlines()
     lab.note(f"leader epochs and their first offsets: {epochs}")
+    machine.write_back()
     user.values = {"snap-0123456789abcdef0": user.back_up(machine), "refunds": DELETED, "--dry-run": "--execute",
                    "POLICY": "delete", "MILLISECONDS": "864000000",
                    "--to-latest": time.strftime("--to-datetime %Y-%m-%dT%H:%M:00.000", time.gmtime(time.time() - 86400))}
@@ -234,9 +235,8 @@ def fill_and_back_up(lab: Lab, user: MovingWorkstation) -> list[str]:
     return user.kafka(None, "read", DELETED)
 
 
-def open_backup(user: MovingWorkstation, count: int) -> None:
-    """The steps up to MirrorMaker's variables."""
-    expect_match(user.paste("restore-topic", "list-snapshots"), rf"{user.values['snap-0123456789abcdef0']}\t1\t", "the snapshots")
+def launch_rescue(user: MovingWorkstation) -> Machine:
+    expect_match(user.paste("restore-topic", "list-snapshots"), rf"{user.values['snap-0123456789abcdef0']}\t\d\t", "the snapshots")
     with user.followed():
         user.paste("restore-topic", "choose-snapshot", "launch-rescue", "attach-backup")
     rescue = user.plug_copy()
@@ -244,6 +244,19 @@ def open_backup(user: MovingWorkstation, count: int) -> None:
     rescue.shut_down = rescue.kill
     sources = user.api.aws("ec2 describe-security-groups --filters Name=tag:kafka-cluster,Values=rescue", "SecurityGroups[].IpPermissions[].IpRanges[].CidrIp")
     expect(sources, f"{user.lab.internet.instance_addresses[first_node(user).address]}/32", "who may reach the temporary broker")
+    return rescue
+
+
+def delete_rescue(user: MovingWorkstation) -> None:
+    with user.followed():
+        user.paste("restore-topic", "delete-rescue", typed="rescue\n")
+    user.apply()
+    expect(user.api.aws("ec2 describe-volumes --filters Name=status,Values=available", "Volumes[].VolumeId"), "", "the detached volumes")
+
+
+def open_backup(user: MovingWorkstation, count: int) -> None:
+    """The steps up to MirrorMaker's variables."""
+    rescue = launch_rescue(user)
     expect_match(user.paste("restore-topic", "count-partitions", "copy-segments", on=rescue), "^3 partitions", "the topic")
     expect_match(user.paste("restore-topic", "count-rescued", on=rescue), rf"^Processed a total of {count} messages\n\d{{4}}-", "the rescued records")
     expect_match(user.paste("restore-topic", "find-settings", on=rescue), rf"^Found {DELETED}\n(.*\n)?retention.ms=864000000$", "the old settings")
@@ -262,10 +275,36 @@ def copy_back(user: MovingWorkstation, records: list[str]) -> None:
     user.on_node(node, "docker rm -fv mirror")
     user.paste("restore-topic", "reset-group", "old-settings", on=node)
     expect(len(user.kafka(None, "read", DELETED, "billing")), 900, "the records since the consumer group's time")
-    with user.followed():
-        user.paste("restore-topic", "delete-rescue", typed="rescue\n")
-    user.apply()
-    expect(user.api.aws("ec2 describe-volumes --filters Name=status,Values=available", "Volumes[].VolumeId"), "", "the detached volumes")
+    delete_rescue(user)
+
+
+@scenario("test-backup", "a backup is tested while a client writes to the cluster, and nothing of the test is left", after="mirror-target")
+def test_backup(lab: Lab, user: MovingWorkstation) -> None:
+    tool(user, "kafka-topics --create --topic receipts --partitions 3")
+    user.kafka(None, "write", "receipts", 0, "plain")
+    started = tutorial.start_times(lab)
+    with writing_without_error(lab, user.client, "payments"):
+        for machine in lab.machines:
+            machine.write_back()
+        snapshots = [user.back_up(machine) for machine in lab.machines]
+        user.values = {"snap-0123456789abcdef0": snapshots[0], "refunds": "receipts", "2026-12-21": time.strftime("%F", time.gmtime())}
+        before = list_resources(user)
+        expect_match(user.paste("recover", "check-backup"), "^Plan:\n  Restore to ", "the dry run")
+        rescue = launch_rescue(user)
+        user.paste("restore-topic", "count-partitions", "copy-segments", on=rescue)
+        expect_match(user.paste("restore-topic", "count-rescued", on=rescue), "^Processed a total of 900 messages", "the records in the backup")
+        delete_rescue(user)
+        expect(list_resources(user), before, "the account's resources")
+    expect(tutorial.start_times(lab), started, "the start times")
+    for snapshot in snapshots:
+        user.api.aws(f"ec2 delete-snapshot --snapshot-id {snapshot}")
+
+
+def list_resources(user: MovingWorkstation) -> list[str]:
+    queries = {"ec2 describe-volumes": "Volumes[].VolumeId", "ec2 describe-security-groups": "SecurityGroups[].GroupId",
+               "ec2 describe-instances --filters Name=instance-state-name,Values=running": "Reservations[].Instances[].InstanceId",
+               "route53 list-hosted-zones": "HostedZones[].Id"}
+    return sorted(id for command, query in queries.items() for id in user.api.aws(command, query).split())
 
 
 @scenario("restore-topic", "a deleted topic is restored twice, record for record, while another accepts writes", after="mirror-target")

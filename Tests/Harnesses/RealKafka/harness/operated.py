@@ -6,6 +6,7 @@ takes the place of systemd and Docker: the programs of `shell` send it requests 
 import json
 import os
 import re
+import pathlib
 import signal
 import socketserver
 import subprocess
@@ -14,7 +15,7 @@ import time
 
 import yaml
 
-from . import jvm, local_api, nodes, places, profile, shell
+from . import jvm, local_api, nodes, places, profile, shell, storage
 from .places import sh
 
 # The tools that the images of Tests/Harnesses/KafkaRuntime lack.
@@ -33,12 +34,13 @@ class Cluster:
         # Without `administrators`, the script would ask the internet for this machine's address.
         self.settings = settings | {"cluster": "shop", "delivery": ["launch-template"], "network": {"administrators": ["10.9.0.0/24"]},
                                     "instance": {"image": local_api.IMAGE}}
-        # Machines by broker id, their broker ids by instance id, and the ids of the snapshots that were taken.
-        self.machines, self.instances, self.snapshots, self.images = {}, {}, set(), {}
+        # Machines and their volumes by broker id, their broker ids by instance id, and the ids of the snapshots that were taken.
+        self.machines, self.volumes, self.instances, self.snapshots, self.images = {}, {}, {}, set(), {}
         self.program, self.keeps_snapshots = places.program, False
         self.lock, self.ended = threading.RLock(), threading.Event()
-        for name in ("volumes", "snapshots"):
-            (folder / name).mkdir(parents=True)
+        folder.mkdir(parents=True, exist_ok=True)
+        # The files of volumes and snapshots, by their ids.
+        self.store = storage.mount_store(folder / "ebs")
         self.api = local_api.LocalAPI(folder / "lab", "us-east-1", "shop")
         (self.api.lab / "no-claim").touch()
         cluster = self
@@ -54,7 +56,7 @@ class Cluster:
         control = {"CONTROL_PORT": str(self.server.server_address[1])}
         self.node_environment = self.api.environment | control
         self.operator_environment = self.api.operator_environment | control | {"AWS_CLI": "followed-aws", "CALM": "0", "PATIENCE": "420"}
-        for target in (self.server.serve_forever, self.restart_exited):
+        for target in (self.server.serve_forever, self.restart_exited, self.keep_writing_back):
             threading.Thread(target=target, daemon=True).start()
 
     def close(self):
@@ -62,6 +64,7 @@ class Cluster:
         with self.lock:
             for instance in list(self.instances):
                 self.remove(instance)
+        sh("umount", "--lazy", self.store)
         self.server.shutdown()
         self.api.close()
 
@@ -125,14 +128,17 @@ class Cluster:
     def mount_point(self, broker):
         return self.folder / f"node-{broker}" / self.machines[broker].node.MOUNT.lstrip("/")
 
+    def create_volume(self, image: pathlib.Path, _: profile.Node) -> None:
+        storage.create_xfs(image, "4G")
+
     def attach(self, instance, broker, volume):
         """Boots a new instance on its volume, which is blank unless it comes from a snapshot or has been used before."""
-        data, node = self.folder / "volumes" / volume, self.rendered(broker)
-        if not data.exists():
+        image, node = self.store / volume, self.rendered(broker)
+        if not image.exists():
             source = self.api.aws(f"ec2 describe-volumes --volume-ids {volume}", "Volumes[0].SnapshotId")
-            sh("cp", "-a", "--sparse=always", self.folder / "snapshots" / source, data) if source in self.snapshots else data.mkdir()
-        sh("mount", "--bind", "--mkdir", data, self.folder / f"node-{broker}{node.MOUNT}")
-        self.instances[instance] = broker
+            storage.clone(self.store / source, image) if source in self.snapshots else self.create_volume(image, node)
+        storage.mount(image, self.folder / f"node-{broker}{node.MOUNT}")
+        self.instances[instance], self.volumes[broker] = broker, image
         (self.api.lab / instance).symlink_to(self.folder / f"node-{broker}")
         (self.api.lab / f"{instance}.netns").symlink_to(f"/run/netns/{self.network.addresses[node.host]}")
         self.boot(broker)
@@ -141,8 +147,23 @@ class Cluster:
         broker = self.instances.pop(instance)
         (self.api.lab / instance).unlink()
         self.stop(broker, now=True)
-        sh("umount", "--lazy", self.mount_point(broker))
+        # EC2 shuts Linux down before it terminates an instance.
+        storage.write_back(self.mount_point(broker))
+        self.disconnect_volume(broker)
         del self.machines[broker]
+
+    def disconnect_volume(self, broker: int) -> None:
+        storage.drop_unwritten(self.mount_point(broker), storage.loop_device_at(self.mount_point(broker)))
+        sh("umount", "--lazy", self.mount_point(broker))
+
+    def write_back(self) -> None:
+        with self.lock:
+            for broker in self.machines:
+                storage.write_back(self.mount_point(broker))
+
+    def keep_writing_back(self) -> None:
+        while not self.ended.wait(storage.WRITEBACK_SECONDS):
+            self.write_back()
 
     def terminate(self, broker):
         """Terminates an instance behind the script's back."""
@@ -159,16 +180,8 @@ class Cluster:
         return time.strftime("%F", time.gmtime())
 
     def take_snapshot(self, snapshot, volume):
-        """Copies a data volume at one instant, while the processes of all nodes are frozen."""
-        processes = [process for machine in self.machines.values() for process in machine.processes.values()]
-        for process in processes:
-            process.send_signal(signal.SIGSTOP)
-        try:
-            sh("cp", "-a", "--sparse=always", self.folder / "volumes" / volume, self.folder / "snapshots" / snapshot)
-            self.snapshots.add(snapshot)
-        finally:
-            for process in processes:
-                process.send_signal(signal.SIGCONT)
+        storage.clone(self.store / volume, self.store / snapshot)
+        self.snapshots.add(snapshot)
 
     def boot(self, broker):
         """Starts a node with the rendered files."""
@@ -240,9 +253,11 @@ class Cluster:
         self.start(broker, only)
 
     def cut_power(self, broker, lose_volume=False):
-        """Kills a node's processes, and boots it again. Without its volume, it starts as a new instance would."""
+        """Drops what Linux has not written, and boots the node again. Without its volume, it starts as a new instance would."""
         with self.lock:
             self.stop(broker, now=True)
+            self.disconnect_volume(broker)
+            storage.mount(self.volumes[broker], self.mount_point(broker))
             if not lose_volume:
                 return self.start(broker)
             sh("find", self.mount_point(broker), "-mindepth", "1", "-delete")

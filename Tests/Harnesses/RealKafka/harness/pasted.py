@@ -100,6 +100,7 @@ def full_volume(lab: Lab, machine: Machine) -> Machine:
     checks.status_when_up(machine)
     machine.out("systemctl kill -s STOP kafka-room")
     leave_free(machine, 0.1)
+    machine.write_back()
     machine.kill()
     machine.power_on()
     machine.wait_for_console("step start failed: /data is full")

@@ -150,6 +150,13 @@ class Profile:
         sh(program, "render", *self.arguments, "--output", self.folder, cwd=checkout)
         return self.read_nodes()
 
+    def init_again(self, *options: str) -> None:
+        """Replaces a profile from `init` with one for these options."""
+        shutil.rmtree(self.folder / self.name)
+        self.source.unlink()
+        sh(program, "init", self.name, *options, cwd=self.folder)
+        self.nodes = self.render()
+
     def read_nodes(self):
         return sorted((Node(path) for path in (self.folder / self.name).glob("broker-*")), key=lambda node: node.id)
 

@@ -1,6 +1,4 @@
 """Accidents of the tutorial's cluster, and their procedures in docs/recover.md."""
-import time
-
 from . import checks, manual, tutorial  # noqa: F401
 from .blank import HAS_STARTED, HELD
 from .checks import expect, expect_match
@@ -67,23 +65,3 @@ def elect(lab: Lab, user: ConnectedWorkstation) -> None:
         expect_match(checks.problems(new), f"^{HELD}", "the status")
         user.on_node(new, manual.block("docs/recover.md", "elect-leaders"))
         expect_recovery(lab, user)
-
-
-@scenario("tutorial-restore", "`restore` completes when the node that led all partitions is late", after="tutorial-records")
-def restore(lab: Lab, user: ConnectedWorkstation) -> None:
-    old = nodes(lab)
-    crash_brokers(old[:2])
-    # The late node comes first. With a later quorum epoch than the others, it would be "A voter that cannot join".
-    for machine in reversed(old):
-        user.back_up(machine)
-        machine.shut_down = machine.kill
-    start_brokers(old[:2])
-    user.client.create_topic("newer", 1, 3)
-    user.is_last_node_late = lambda: sum(one not in old and one.is_on and "kafka-node: alarms" in one.console() for one in lab.machines) < 2
-    with user.followed():
-        printed = user.shell(manual.block("docs/recover.md", "restore").replace("2026-12-21", time.strftime("%F", time.gmtime())), typed="y\n")
-        user.is_last_node_late = lambda: False
-        expect_match(printed, "^Restored the cluster", "the restore")
-        expect_match(nodes(lab)[2].console(), "step start failed: this broker has a copy", "the late node's console")
-        expect_recovery(lab, user)
-    expect("newer" in lab.machines[0].out("kafka-node tool kafka-topics --list"), False, "whether a topic from after the backup exists")

@@ -128,7 +128,7 @@ def late_volume(lab, machine):
 def replaced_instance(lab, machine):
     before = checks.facts(machine)
     # Kafka relies on Linux to flush records to disk, and a single broker has no other replica.
-    machine.out("sync")
+    machine.write_back()
     machine.kill()
     machine.new_instance()
     machine.data_first = True

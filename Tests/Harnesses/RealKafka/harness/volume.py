@@ -4,6 +4,7 @@ import pathlib
 import shutil
 import tempfile
 
+from . import storage
 from .places import sh
 
 SIZE = 1 << 30
@@ -18,14 +19,18 @@ class Volume:
     """An EBS volume."""
     count = 0
 
-    def __init__(self, folder, name="sdf", id=None):
+    def __init__(self, folder, name="sdf", id=None, source=None):
+        """With a `source`, it starts as a snapshot of that volume."""
         Volume.count += 1
         prefix = PREFIXES[name]
         self.id, self.xen_name = id, "xvd" + name[-1]
         self.serial = id.replace("-", "") if id else f"{prefix}{Volume.count:0{20 - len(prefix)}x}"
         self.path = pathlib.Path(folder, self.serial)
-        self.path.touch()
-        self.grow(SIZE)
+        if source:
+            storage.clone(source.path, self.path)
+        else:
+            self.path.touch()
+            self.grow(SIZE)
 
     def grow(self, size):
         """Adds unwritten blocks, which on an encrypted volume read as pseudorandom bytes (EC2 user guide, "Data protection")."""
