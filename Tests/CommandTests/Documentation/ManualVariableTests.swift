@@ -28,7 +28,7 @@ struct ManualVariableTests {
     ])
     if page.text.contains("select_broker") { known.formUnion(Self.shared.keys) }
     for block in page.blocks where block.language == "sh" {
-      if block.text.contains(". /etc/kafka-node/node.env") { known.insert("OWNER") }
+      if block.text.contains(". /etc/kafka-node/node.env") { known.formUnion(["OWNER", "STEPS"]) }
       // Kafka's config providers expand `${file:/…}`.
       for pattern in [/(\w+)=/, /for (\w+) in/, /--slurpfile (\w+)/, /read -r ([\w ]+)/, /\$\{(file):/] {
         known.formUnion(names(pattern, in: block.text))

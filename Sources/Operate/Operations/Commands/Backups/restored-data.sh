@@ -29,7 +29,7 @@ discard_metadata_after_mount() {
     # shellcheck source=/dev/null  # The step `claim` may have added the broker id.
     . /etc/kafka-node/node.env
     # The parent directory may be immutable.
-    if [[ " $* " = *" $BROKER_ID "* ]]; then rm -f "$MOUNT"/kafka-data/__cluster_metadata-0/*; fi
+    if [[ " $* " = *" $BROKER_ID "* ]]; then rm -f "$MOUNT/kafka-data/__cluster_metadata-0"/*; fi
   ) < /dev/null &> /dev/null &
 }
 
