@@ -30,6 +30,12 @@ def segments(machine: Machine) -> str:
     return machine.out("sha256sum /data/kafka-data/orders-*/*.log | cut -c -64")
 
 
+def stop_brokers(machines: list[Machine]) -> None:
+    """Without the manual's `sync`, the power loss that follows can cost whole segments ("What a power loss costs" in docs/recover.md)."""
+    for machine in machines:
+        machine.out("kafka-node compose stop broker; sync -f /data")
+
+
 def wait_for_voter(machine: Machine) -> None:
     machine.wait_until(lambda: machine.out("systemctl -q is-active docker && docker ps -qf name=zookeeper -f name=controller -f name=^broker$"), "the voter")
 
@@ -49,8 +55,7 @@ def lose_volume(lab: Lab, machines: list[Machine], is_crash: bool, is_first: boo
     *survivors, blank = machines
     before = [segments(machine) for machine in survivors]
     if not is_crash:
-        for machine in survivors:
-            machine.out("kafka-node compose stop broker")
+        stop_brokers(survivors)
     for machine in machines:
         machine.kill()
     # After a crash, Docker restarts the old instance's broker before any boot step has run.
@@ -85,8 +90,7 @@ def return_volume(lab: Lab, machines: list[Machine]) -> None:
     """Swaps the old volume back in while the blank broker waits, as "The data volume is lost" in docs/recover.md says."""
     *survivors, blank = machines
     old = blank.volumes["data"]
-    for machine in survivors:
-        machine.out("kafka-node compose stop broker")
+    stop_brokers(survivors)
     for machine in machines:
         machine.kill()
     give_blank_volume(lab, blank)

@@ -12,7 +12,7 @@ from .lab import Lab
 from .machine import Machine
 from .moving_workstation import MovingWorkstation
 from .network import REGION
-from .profile import settings
+from .profile import publish_repository, settings
 from .recovered import crash_brokers, nodes
 from .runner import scenario
 
@@ -95,6 +95,8 @@ class SmallCluster(MovingWorkstation):
         self.edit("^broker:\n", f"services: [{services}]\n{'' if '--asg' in options else 'route53: {}'}\nbroker:\n{checkpoints}")
         self.render()
         self.read_files()
+        if "--release" in options:
+            publish_repository(lab.profile.nodes[0], lab.internet.repositories)
         with self.followed():
             self.shell("./output/orders/cluster.sh launch")
             wait_until_healthy(lab.machines)
