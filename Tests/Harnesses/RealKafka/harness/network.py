@@ -7,7 +7,8 @@ import time
 from .places import sh
 
 GATEWAY, INTERNET, METADATA = "10.42.0.1", "10.42.0.43", "169.254.169.254"
-SLOTS = 4
+# Enough that no new instance gets another broker's old address, which EC2 can't do across subnets. ZooKeeper 3.4 would keep using it.
+SLOTS = 8
 # That of the shipped profiles.
 REGION = "ap-northeast-2"
 DOMAIN = f"{REGION}.compute.internal"
