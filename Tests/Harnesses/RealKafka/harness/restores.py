@@ -35,7 +35,8 @@ def wait_for_checkpoint(machine: Machine) -> None:
 
 def move_on(machines: list[Machine]) -> None:
     restart_leader(machines)
-    machines[0].out("kafka-node tool kafka-topics --create --topic between")
+    status, printed = machines[0].run(f"kafka-node tool kafka-topics --create --topic between --partitions 1 --replication-factor {len(machines)}")
+    expect(status, 0, f"creating a topic ({printed})")
     if "zookeeper" not in machines[0].node.services:
         wait_for_checkpoint(machines[-1])
 
