@@ -64,7 +64,7 @@ def expect_equal_replicas(lab: Lab, client: Client, machines: list[Machine], top
 
 
 def lose_power(lab: Lab, machines: list[Machine]) -> int:
-    """Cuts the power of the whole cluster, which must come back by itself. Returns the number of lost records."""
+    """Cuts the power of the whole cluster, which must come back unattended. Returns the number of lost records."""
     client = Client(lab.profile.release, machines[0].node.bootstrap)
     with recording(client, "outage", len(machines)) as acknowledged:
         leave_unwritten(machines)
@@ -83,7 +83,7 @@ def lose_unwritten_records(lab: Lab, machines: list[Machine]) -> None:
     expect(lose_power(lab, machines) > 0, True, "whether the power loss dropped anything")
 
 
-SUMMARY = "all brokers lose power during writes, and come back by themselves without the last seconds"
+SUMMARY = "all brokers lose power during writes, and come back unattended without the last seconds"
 scenario("quickstart-power", SUMMARY, after="quickstart")(lambda lab, machine: lose_unwritten_records(lab, [machine]))
 scenario("prod-power", SUMMARY, after="prod")(lose_unwritten_records)
 
