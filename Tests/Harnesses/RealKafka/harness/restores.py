@@ -133,8 +133,9 @@ def restore_stale_voter(lab: Lab) -> SmallCluster:
     """Also leaves a transaction open in the oldest snapshot, which its coordinator has ended in the newest."""
     user = SmallCluster(lab, "--asg", "controller, broker")
     last = nodes(lab)[-1]
-    for topic, broker in (("payments", 1), ("__transaction_state", 3)):
-        user.on_node(last, f"kafka-node tool kafka-topics --create --topic {topic} --replica-assignment {broker} --config min.insync.replicas=1")
+    # Running brokers expect transaction.state.log.num.partitions, which is 50.
+    for topic, replicas in (("payments", "1"), ("__transaction_state", ",".join("3" * 50))):
+        user.on_node(last, f"kafka-node tool kafka-topics --create --topic {topic} --replica-assignment {replicas} --config min.insync.replicas=1")
     user.kafka(lab.profile.bootstrap, "write", "payments", 0, "open")
     user.on_node(last, "docker stop controller")
 
