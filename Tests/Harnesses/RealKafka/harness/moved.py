@@ -154,7 +154,8 @@ def ruin_copy(user: MovingWorkstation) -> None:
     """Skips the timestamp limit, and follows "Copy afresh" up to the new start."""
     node = first_node(user)
     user.paste("move", "variables", "settings", "user", "start", on=node)
-    checks.wait_until(lambda: "InvalidTimestampException" in node.out("docker logs mirror 2>&1"), 600, "the rejected record")
+    # The log names the timestamp only if that record is the first of its batch.
+    checks.wait_until(lambda: "failed to send record to invoices" in node.out("docker logs mirror 2>&1"), 600, "the rejected record")
     expect_match(user.paste("move", "compare", on=node), r"^invoices: (\d+) old, (?!\1 )\d+ new$", "the counts of the ruined copy")
     remove_mirror_maker(user)
     for topic in ("invoices", "customers"):
