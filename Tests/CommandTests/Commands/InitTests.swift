@@ -147,7 +147,7 @@ import Testing
   func `the profile renders unchanged, and has at most 27 lines without comments`(_ options: [String]) throws {
     let written = try scratch.run(["init", "new"] + options)
     #expect(written.status == 0, "\(written.errors)")
-    #expect(try scratch.read("profiles/new.yaml").split(separator: "\n").filter { !$0.contains("# ") }.count <= 28)
+    #expect(try scratch.read("profiles/new.yaml").split(separator: "\n").filter { !$0.contains("# ") }.count <= 27)
     let rendered = try scratch.run(["render", "new"])
     #expect(rendered.status == 0, "\(rendered.errors)")
   }
