@@ -46,7 +46,12 @@ extension Cluster: ClusterContext {
 
   /// The listener recommended to clients on other machines.
   package var externalClientListener: Listener {
-    clientListeners.first { !isInterBroker($0) } ?? clientListeners.first ?? interBrokerListener
+    let listeners: [Listener] = clientListeners.filter { !isInterBroker($0) }
+    guard let first = listeners.first else { return clientListeners.first ?? interBrokerListener }
+    // A host name without a domain is meant for the node's own containers.
+    guard case .name(let host) = first.advertisedHosts.value.first, !host.bytewise.contains(".") else { return first }
+    return listeners.first { $0.advertises("local-") && $0.securityProtocol.value == first.securityProtocol.value }
+      ?? first
   }
 
   /// The ports that other hosts connect to.

@@ -19,7 +19,7 @@ run_connect() {
   if [ "$CLIENT_USERS" ]; then
     local topic directory=secrets/$user
     topic=$(client_users topic "user=$user")
-    save_client_files "$instance" "$user" "$directory" "$BOOTSTRAP_SERVERS"
+    save_client_files "$instance" "$user" "$directory" "${listed:-$BOOTSTRAP_SERVERS}"
     (umask 077 && print_spring_settings "$directory/client.properties" | fill_in "$servers" "$user" > "$directory/spring.properties")
     echo "Logged in as $user. The client settings are in ${self%/*}/$directory: client.properties for Java, spring.properties for Spring Boot," \
       "and kcat.conf for librdkafka clients. Run your application in a copy of that directory. These files hold the credentials, so do not commit them."
