@@ -44,6 +44,50 @@ import Testing
     #expect(lines == ["Terminate", "Terminate", "0"])
   }
 
+  /// A cluster without an ID, which is prepared in the default VPC, but pasted into another.
+  private static let pastedElsewhere = """
+    paste_into() {
+      local subnet=$(query 'Subnets[0].SubnetId' ec2 describe-subnets --filters Name=vpc-id,Values=$1 Name=availability-zone,Values=us-east-1a)
+      aws ec2 run-instances --image-id ami-0123456789abcdef0 --subnet-id $subnet --user-data file://output/orders/broker-1/user-data.yaml \
+        --tag-specifications 'ResourceType=instance,Tags=[{Key=kafka-cluster,Value=orders},{Key=kafka-broker-id,Value=1}]' > /dev/null
+    }
+    plan() { administrator delete --dry-run; said 'ANOTHER TEAM' || echo own; }
+    touch lab/no-claim; draw; administrator prepare; paste_into $(new_vpc)
+    """
+
+  @Test(arguments: [
+    // The command that versions 0.11 and 0.12 print.
+    #"printf "$AWS_ACCESS_KEY_ID us-east-1\nup 1\n" > output/orders/launched-in"#,
+    #"! administrator stop --yes; eval "$(sed -n 's/.*If it is, run: //p' log)""#,
+    #"echo 'up 1' >> output/orders/prepared-in; mv output/orders/{prepared,launched}-in; plan > /dev/null; eval "$(sed -n 's/.*allows delete --yes: //p' log)""#,
+  ])
+  func `a confirmed owner is believed, but the confirmation covers no later namesake`(confirmation: String) throws {
+    let lines = try linesInNewAccount(
+      """
+      \(Self.pastedElsewhere)
+      \(confirmation)
+      plan
+      administrator prepare --yes || true
+      aws ec2 terminate-instances --instance-ids $(running) > /dev/null; paste_into $(new_vpc)
+      plan
+      """
+    )
+    #expect(lines == ["own", "ANOTHER TEAM"])
+  }
+
+  @Test func `the confirmation of an earlier version covers no instance outside the profile's VPC`() throws {
+    let lines = try linesInNewAccount(
+      """
+      \(Self.pastedElsewhere)
+      printf "$AWS_ACCESS_KEY_ID us-east-1\\nup 1\\n" > output/orders/launched-in
+      read -r vpc subnet <<< "$(query 'Subnets[?DefaultForAz] | [0].[VpcId, SubnetId]' ec2 describe-subnets --filters Name=availability-zone,Values=us-east-1a)"
+      draw --set "network={vpc: $vpc, subnets: {us-east-1a: $subnet}}"
+      plan
+      """
+    )
+    #expect(lines == ["ANOTHER TEAM"])
+  }
+
   @Test func `a draft grows and is secured after a backup, and returns after delete without its directory`() throws {
     let lines = try linesInNewAccount(
       """

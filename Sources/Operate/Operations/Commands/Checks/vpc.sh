@@ -1,4 +1,6 @@
 # Looks up the VPC, its subnets and its CIDR blocks.
+PROFILE_VPC=$VPC
+
 # Sets VPC if the profile does not decide it. The cluster keeps to its recorded VPC, unless all its instances can work in another.
 choose_vpc() {
   local running subnets

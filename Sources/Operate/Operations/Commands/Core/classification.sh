@@ -7,7 +7,7 @@
 #                prepared  resources exist, but nothing suggests that an instance has run
 #                new       neither the history nor AWS has anything of this cluster
 # ownership      own       the cluster's ID or the history proves it, or there is no data volume and no instance
-#                disputed  there is no ID, and the instances contradict the history of a launch from this directory
+#                disputed  there is no ID, the instances contradict the history of a launch from this directory, and nobody has confirmed them
 #                found     there is no data volume, instance or ID, but another directory has prepared this name in this VPC first
 #                pasted    this directory has prepared the cluster, and the instances have its user-data or its security group
 #                similar   the instances or volumes have this directory's user-data or host names
@@ -135,7 +135,8 @@ has_security_group() {
 classify_ownership() {
   if has_deployed_from_here; then
     ownership=own
-    if [ -z "$CLUSTER_ID" ] && { runs_in_other_network || has_other_hosts or_skip 'the host names'; }; then ownership=disputed; fi
+    if [ "$CLUSTER_ID" ] || is_confirmed; then return; fi
+    if { runs_in_other_network && ! has_unnamed_confirmation; } || has_other_hosts or_skip 'the host names'; then ownership=disputed; fi
   elif [ -z "$DATA_VOLUMES$RESTORE_VOLUMES$INSTANCES" ]; then
     if was_prepared_elsewhere; then ownership=found; else ownership=own; fi
   elif has_other_hosts; then
@@ -153,6 +154,21 @@ classify_ownership() {
   else
     ownership=unknown
   fi
+}
+
+# A confirmation names the instances and volumes, so it holds for as long as one of them is in use, and not for a later namesake.
+is_confirmed() { [ "$(instances id "id=$(recorded confirmed)")$(instances id "disk=$(recorded confirmed)")" ]; }
+confirmable_ids() { if [ -z "$CLUSTER_ID" ]; then instances id && all_volumes id; fi; }
+remember_confirmation() {
+  local id
+  for id in $(confirmable_ids); do record_resource confirmed "$id"; done
+}
+
+# Versions 0.11 and 0.12 print a command that writes launched-in without naming a resource. The history then has the line `up` before the
+# line `history` from prepared-in, while a launch records them in the other order. It never covers instances outside the profile's VPC.
+has_unnamed_confirmation() {
+  if [[ $(recorded confirmed) || ($PROFILE_VPC && -z $(instances id "vpc=$PROFILE_VPC")) ]]; then return 1; fi
+  saved_history | awk '/^up / {up = 1} up && /^resource [^ ]+ history / {found = 1} END {exit !found}'
 }
 
 # A volume's ID is not recorded after an interruption, or by version 0.10. The volumes must then be unused, and have the host names.
@@ -229,6 +245,12 @@ remember_classification() {
   local volume brokers
   # Another cluster's instances say nothing about this one.
   if is_disputed; then return; fi
+  if has_unnamed_confirmation; then
+    if [ -z "$CLUSTER_ID" ] && runs_in_other_network; then
+      plan_step "Warning: $(instances id | xargs) are not in the prepared network, but count as yours, because launched-in confirms the cluster."
+    fi
+    remember_confirmation
+  fi
   if [ -z "$CLUSTER_ID" ] && ! has_history && ! is_launched && ! is_new_cluster; then record_resource history found; fi
   case $cluster_state in
     launched) has_recorded_launch || remember_launch ;;

@@ -44,7 +44,7 @@ load_cluster() {
 
 confirm_ownership() {
   local lines="$ACCOUNT $REGION\\n"
-  if is_disputed; then plan_question "Is it your cluster?" none && return; fi
+  if is_disputed; then ask_for_ownership && return; fi
   if may_have_run; then lines+="up $BROKERS\\n"; fi
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
   if has_volumes_or_instances; then log "It has $({ instances id && volumes id; } | xargs). Once you confirm it, this directory can also delete them."; fi
@@ -54,18 +54,25 @@ confirm_ownership() {
   fi
   if is_dry_run; then return; fi
   if [ -t 0 ] && ! has_option --yes; then
-    plan_question "Is it your cluster?" none
+    ask_for_ownership
   elif has_option --yes || ! command_has "unattended=$ownership"; then
-    fail "cannot verify that the cluster is yours. If it is, run: printf '$lines' > ${self%/*}/launched-in"
+    fail "cannot verify that the cluster is yours. If it is, run: printf '$lines$(confirmation_lines)' > ${self%/*}/launched-in"
   fi
 }
+
+# The history gets the answer only if the plan is approved.
+ask_for_ownership() { plan_question "Is it your cluster?" none && remember_confirmation; }
+
+# Prints the lines of remember_confirmation as a format for printf.
+confirmation_lines() { confirmable_ids | awk -v cluster="$CLUSTER" '{printf "resource %s confirmed %s\\n", cluster, $1}'; }
 
 plan_dispute() {
   local difference
   difference="do not have the host names $(nodes host | xargs)"
   if runs_in_other_network; then difference="are not in $(recorded 'vpc security-group' | xargs | sed 's/ / or /g'), as launched-in says"; fi
   plan_step "Warning: this may be ANOTHER TEAM'S cluster named $CLUSTER. Its instances $(instances id | xargs) $difference." \
-    "If it is yours, use the directory from which it was last launched."
+    "If it is yours, use the directory from which it was last launched. If that is this one, confirm it, which also allows delete --yes:" \
+    "printf '$(confirmation_lines)' >> ${self%/*}/launched-in"
 }
 
 # refuse_unrelated KIND NAME: a resource has one of the cluster's names, but not its tags. `delete` leaves it alone; other commands exit.
