@@ -100,7 +100,7 @@ package struct Rollout: Sendable {
       manifestEntries[node.id] = entry
     }
     guard let state else { return }
-    report(fixes, in: state.directory, into: &diagnostics)
+    report(fixes, of: cluster, in: state.directory, into: &diagnostics)
     reportSecurityFixes(in: state.directory, into: &diagnostics)
     reportBootFixes(NodeFix.bootFixes(of: cluster).filter(isMissing), in: state.directory, into: &diagnostics)
   }
@@ -119,18 +119,30 @@ package struct Rollout: Sendable {
   }
 
   /// Warns once, when this version first renders the cluster: the files don't show which instances are replaced later.
-  private func report(_ fixes: [NodeFix], in directory: String, into diagnostics: inout DiagnosticCollector) {
+  private func report(
+    _ fixes: [NodeFix],
+    of cluster: Cluster,
+    in directory: String,
+    into diagnostics: inout DiagnosticCollector
+  ) {
     let brokers: [Int] = changes.filter(\.value.lacksDataFix).keys.sorted()
     if brokers.isEmpty { return }
     let script: String = ChangePlan.script(in: directory)
+    var remedy: String =
+      "paste the new user-data or run `\(script) launch`, then replace one instance at a time and keep its data volume"
+    // In a growth, the only broker with a previous render is the first.
+    if cluster.hasGrown && changes.count == 1 {
+      remedy = "complete the growth first. As its final step, run `\(script) replace \(brokers[0])`"
+      if cluster.externalClientListener.advertisesInstance && cluster.nodes[0].address == nil {
+        remedy += ", which changes that broker's address"
+      }
+    }
     diagnostics.warning(
       .dataFixPending,
       "\(directory), \(ChangePlan.Group.name(of: brokers)): running instances lack fixes that protect data. Without them, "
         + fixes.map(\.risk).joined(separator: "; "),
       at: nil,
-      help:
-        "paste the new user-data or run `\(script) launch`, then replace one instance at a time and keep its data volume. "
-        + "`\(script) status` lists the instances that still lack a fix"
+      help: "\(remedy). `\(script) status` lists the instances that still lack a fix"
     )
   }
 

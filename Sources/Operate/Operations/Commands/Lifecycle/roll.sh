@@ -64,14 +64,25 @@ run_roll() {
   check_backup_policy
   echo "All brokers are up to date."
   report_topics
-  if [ "$STAGE_NEXT" ]; then log "The stage is complete. Next: $STAGE_NEXT"; fi
+  if [ "$STAGE_NEXT" ]; then log "The stage is complete. Next: $STAGE_NEXT"; else advise_after_growth; fi
+}
+
+# A growth only restarts the first broker, so its instance keeps the boot code of a single broker.
+advise_after_growth() {
+  local broker=${BROKERS%% *} missing address='It keeps its host name, so clients need no change.'
+  [[ $DYNAMIC_QUORUM && $BROKERS = *' '* ]] || return 0
+  missing=$(call_node "$(instance "$broker")" list_missing_markers $(cut -d ' ' -f 1 <<< "$NODE_FIXES") 2> /dev/null) || missing=unknown
+  if [ -z "$missing" ]; then return; fi
+  if changes_address "$broker"; then address='Its address then changes, so update the bootstrap servers of your clients.'; fi
+  log "As the final step of the growth, run $self replace $broker. Until then, that broker lacks the guards that keep a blank or restored" \
+    "volume from erasing records. $address"
 }
 
 balances_leaders() { [[ $BROKERS = *' '* ]] && ! grep -qiE "KAFKA_AUTO_LEADER_REBALANCE_ENABLE: ['\"]?false" broker-*/docker-compose.yml; }
 
 # A restarted broker leads nothing until Kafka's next check, which runs every five minutes (leader.imbalance.check.interval.seconds).
 restore_leaders() {
-  (time_limit=$(at_most 180) call_node "$(instances id state=running | first)" elect_preferred_leaders) &> "$scratch/election" ||
+  (time_limit=$(at_most 180) call_node "$(instances id state=running broker!=None | first)" elect_preferred_leaders) &> "$scratch/election" ||
     log "Note: the preferred leader election failed ($(grep -v $'^\tat ' "$scratch/election" | tail -n 1))." \
       "Kafka repeats it on its own, by default within five minutes."
 }
