@@ -18,6 +18,7 @@ import Testing
     aws() {
       case $2 in
         describe-instance-status) echo "$status_checks" ;;
+        describe-volumes) echo "$held_volume" ;;
         describe-auto-scaling-groups) echo "$suspended_processes" ;;
         get-console-output) echo 'kafka-node: step claim failed: no data volume is available' ;;
       esac
@@ -81,6 +82,37 @@ import Testing
   func `an unreachable broker that is known to be down is replaced`(setUp: String, cause: String) throws {
     let outcome = try status(setUp)
     #expect(outcome.output.contains("\(cause). Run cluster.sh replace 1\n"), "\(outcome)")
+  }
+
+  @Test(arguments: [
+    ("add_broker 1 a ''; rm i-1 i-2; status_checks='ok impaired'", "A lost majority"),
+    ("add_broker 1 a ''; rm i-1 i-2", "A lost majority"),
+    (
+      "add_instance 1 i-1 a None; echo 'not up, x' | tee i-1 > i-2; DATA_VOLUMES='3 vol-3 i-3 - us-east-1c'",
+      "Two volumes are lost"
+    ),
+  ])
+  func `with two brokers down, replace is not advised`(setUp: String, section: String) throws {
+    let output = try status(setUp, seen: "3").output
+    #expect(output.contains("See \"\(section)\"") && !output.contains("cluster.sh replace"), "\(output)")
+  }
+
+  @Test func `without any report, a lost majority is not asserted`() throws {
+    let output = try status("add_broker 1 a ''; rm i-1 i-2 i-3; status_checks='ok impaired'").output
+    #expect(output.contains("If your clients fail, see") && !output.contains("No node sees"), "\(output)")
+  }
+
+  @Test(arguments: [
+    ("1 vol-9 error -", "which has failed. Run cluster.sh replace 1\n"),
+    ("None vol-9 in-use kafka-1.shop.internal", "--resources vol-9 --tags Key=kafka-broker-id,Value=1\n"),
+    ("None vol-9 in-use kafka-4.shop.internal", "which is not tagged for a broker"),
+    ("2 vol-9 error -", "which broker 2 no longer uses"),
+    // The first listing has omitted a healthy volume.
+    ("1 vol-9 in-use kafka-1.shop.internal", "Wait until"),
+  ])
+  func `the advice for an instance without a broker follows its volume`(volume: String, advice: String) throws {
+    let output = try status("add_volume 1 None a; add_instance None i-9 a vol-9; held_volume='\(volume)'").output
+    #expect(output.contains(advice), "\(output)")
   }
 
   @Test(arguments: [

@@ -58,6 +58,7 @@
 #   shell.sh             The command `shell`, and running commands on an instance.
 #   no-tunnel.sh         The command `tunnel`, for a cluster without its listener.
 #   replace.sh           The command `replace`.
+#   former-instances.sh  Finds the instance of a broker that has lost its data volume.
 #   successor.sh         Shows what the successor of an instance will not get.
 #   backups.sh           Lists the backups, and decides which fit the rendered files.
 #   backup-choice.sh     Chooses the backup that `restore` uses.
@@ -1112,6 +1113,8 @@ tag_query() { echo "Tags[?Key=='$1']|[0].Value"; }
 listed_instances='' listed_volumes=''
 # The restored volumes that count as data volumes even before they have the tag kafka-broker-id (see start-order.sh).
 ordered_volumes=''
+# An instance that has lost its volume, and its broker (see former-instances.sh).
+former_instance='' former_broker=''
 
 # relist PREVIOUS COMMAND...: prints the rows of COMMAND, whose second column is an ID. An answer can omit a resource that exists (EC2 API
 # reference, "Eventual consistency"), so a resource of the PREVIOUS rows counts as gone only if two answers in a row omit it.
@@ -1148,6 +1151,7 @@ load_resources() {
   INSTANCES=$(select_rows "$INSTANCE_COLUMNS" all "cluster_id=$OWN_IDS" state!=shutting-down <<< "$listed" |
     while read -r broker id rest; do
       if [ "$broker" = None ]; then broker=$(volumes broker "instance=$id" | first); fi
+      if [ "$id" = "$former_instance" ]; then broker=$former_broker; fi
       # With `identity: volume`, keep an instance that has no broker tag and no volume: it may be booting.
       if [[ $broker || $IDENTITY = volume ]]; then echo "${broker:-None} $id $rest"; fi
     done | sort -n)
@@ -1492,7 +1496,7 @@ now() { date -u +%Y-%m-%dT%H:%M:%S; }
 #                prepared  resources exist, but nothing suggests that an instance has run
 #                new       neither the history nor AWS has anything of this cluster
 # ownership      own       the cluster's ID or the history proves it, or there is no data volume and no instance
-#                disputed  there is no ID, and the instances contradict the history of a launch from this directory
+#                disputed  there is no ID, the instances contradict the history of a launch from this directory, and nobody has confirmed them
 #                found     there is no data volume, instance or ID, but another directory has prepared this name in this VPC first
 #                pasted    this directory has prepared the cluster, and the instances have its user-data or its security group
 #                similar   the instances or volumes have this directory's user-data or host names
@@ -1620,7 +1624,8 @@ has_security_group() {
 classify_ownership() {
   if has_deployed_from_here; then
     ownership=own
-    if [ -z "$CLUSTER_ID" ] && { runs_in_other_network || has_other_hosts or_skip 'the host names'; }; then ownership=disputed; fi
+    if [ "$CLUSTER_ID" ] || is_confirmed; then return; fi
+    if { runs_in_other_network && ! has_unnamed_confirmation; } || has_other_hosts or_skip 'the host names'; then ownership=disputed; fi
   elif [ -z "$DATA_VOLUMES$RESTORE_VOLUMES$INSTANCES" ]; then
     if was_prepared_elsewhere; then ownership=found; else ownership=own; fi
   elif has_other_hosts; then
@@ -1638,6 +1643,21 @@ classify_ownership() {
   else
     ownership=unknown
   fi
+}
+
+# A confirmation names the instances and volumes, so it holds for as long as one of them is in use, and not for a later namesake.
+is_confirmed() { [ "$(instances id "id=$(recorded confirmed)")$(instances id "disk=$(recorded confirmed)")" ]; }
+confirmable_ids() { if [ -z "$CLUSTER_ID" ]; then instances id && all_volumes id; fi; }
+remember_confirmation() {
+  local id
+  for id in $(confirmable_ids); do record_resource confirmed "$id"; done
+}
+
+# Versions 0.11 and 0.12 print a command that writes launched-in without naming a resource. The history then has the line `up` before the
+# line `history` from prepared-in, while a launch records them in the other order. It never covers instances outside the profile's VPC.
+has_unnamed_confirmation() {
+  if [[ $(recorded confirmed) || ($PROFILE_VPC && -z $(instances id "vpc=$PROFILE_VPC")) ]]; then return 1; fi
+  saved_history | awk '/^up / {up = 1} up && /^resource [^ ]+ history / {found = 1} END {exit !found}'
 }
 
 # A volume's ID is not recorded after an interruption, or by version 0.10. The volumes must then be unused, and have the host names.
@@ -1714,6 +1734,12 @@ remember_classification() {
   local volume brokers
   # Another cluster's instances say nothing about this one.
   if is_disputed; then return; fi
+  if has_unnamed_confirmation; then
+    if [ -z "$CLUSTER_ID" ] && runs_in_other_network; then
+      plan_step "Warning: $(instances id | xargs) are not in the prepared network, but count as yours, because launched-in confirms the cluster."
+    fi
+    remember_confirmation
+  fi
   if [ -z "$CLUSTER_ID" ] && ! has_history && ! is_launched && ! is_new_cluster; then record_resource history found; fi
   case $cluster_state in
     launched) has_recorded_launch || remember_launch ;;
@@ -1907,7 +1933,7 @@ load_cluster() {
 
 confirm_ownership() {
   local lines="$ACCOUNT $REGION\\n"
-  if is_disputed; then plan_question "Is it your cluster?" none && return; fi
+  if is_disputed; then ask_for_ownership && return; fi
   if may_have_run; then lines+="up $BROKERS\\n"; fi
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
   if has_volumes_or_instances; then log "It has $({ instances id && volumes id; } | xargs). Once you confirm it, this directory can also delete them."; fi
@@ -1917,18 +1943,25 @@ confirm_ownership() {
   fi
   if is_dry_run; then return; fi
   if [ -t 0 ] && ! has_option --yes; then
-    plan_question "Is it your cluster?" none
+    ask_for_ownership
   elif has_option --yes || ! command_has "unattended=$ownership"; then
-    fail "cannot verify that the cluster is yours. If it is, run: printf '$lines' > ${self%/*}/launched-in"
+    fail "cannot verify that the cluster is yours. If it is, run: printf '$lines$(confirmation_lines)' > ${self%/*}/launched-in"
   fi
 }
+
+# The history gets the answer only if the plan is approved.
+ask_for_ownership() { plan_question "Is it your cluster?" none && remember_confirmation; }
+
+# Prints the lines of remember_confirmation as a format for printf.
+confirmation_lines() { confirmable_ids | awk -v cluster="$CLUSTER" '{printf "resource %s confirmed %s\\n", cluster, $1}'; }
 
 plan_dispute() {
   local difference
   difference="do not have the host names $(nodes host | xargs)"
   if runs_in_other_network; then difference="are not in $(recorded 'vpc security-group' | xargs | sed 's/ / or /g'), as launched-in says"; fi
   plan_step "Warning: this may be ANOTHER TEAM'S cluster named $CLUSTER. Its instances $(instances id | xargs) $difference." \
-    "If it is yours, use the directory from which it was last launched."
+    "If it is yours, use the directory from which it was last launched. If that is this one, confirm it, which also allows delete --yes:" \
+    "printf '$(confirmation_lines)' >> ${self%/*}/launched-in"
 }
 
 # refuse_unrelated KIND NAME: a resource has one of the cluster's names, but not its tags. `delete` leaves it alone; other commands exit.
@@ -2259,7 +2292,7 @@ plan_deployment_risks() {
   plan_broker_risks "$broker" "$(embedded_compose_file "$broker" <<< "$data")"
   # The list may be in the bundle.
   acls=$(embedded_file acls <<< "$data")
-  if [ "$acls" ]; then plan_acl_risks "$acls"; else plan_node_acl_risks "$(instances id state=running | first)"; fi
+  if [ "$acls" ]; then plan_acl_risks "$acls"; else plan_node_acl_risks "$(instances id state=running broker!=None | first)"; fi
 }
 
 # plan_node_acl_risks INSTANCE
@@ -2603,6 +2636,14 @@ remaining_volumes=''
 # Prints the previously launched brokers whose data volume is missing. Omits brokers that are new in the profile.
 lost_brokers() {
   nodes broker "broker=$(launched_brokers) $(doubtful_brokers)" "broker!=$(volumes broker) $(instances broker ${CLAIMS:+disk!=None})" | xargs
+}
+
+# check_no_other_lost BROKERS: the deployment would take another broker without a volume for a new one, and give it a blank volume.
+check_no_other_lost() {
+  local others
+  others=$(nodes broker "broker=$(lost_brokers)" "broker!=$1" | xargs)
+  [ -z "$others" ] || fail "no data volume found for broker ${others// /, } either. If a volume has only lost its tag, $self status" \
+    "prints the fix. Otherwise see \"Two volumes are lost\" in docs/recover.md."
 }
 
 plan_lost_volumes() {
@@ -2951,6 +2992,8 @@ check_public_addresses() {
 
 # ==> vpc.sh <==
 # Looks up the VPC, its subnets and its CIDR blocks.
+PROFILE_VPC=$VPC
+
 # Sets VPC if the profile does not decide it. The cluster keeps to its recorded VPC, unless all its instances can work in another.
 choose_vpc() {
   local running subnets
@@ -3185,6 +3228,7 @@ plan_deployment() {
   plan_requirements
   plan_restore_tag_removal
   plan_new_instances "$1"
+  warn_of_removed_brokers
   outdated=$(outdated_own_templates "$BROKERS" | sort -u | paste -sd ';' -)
   if [ "$outdated" ]; then plan_step "Warning: $outdated. Update it yourself, or a replacement would not get the rendered files."; fi
   planned_inputs=$(deployment_inputs)
@@ -3193,6 +3237,15 @@ plan_deployment() {
 check_volumes() {
   check_unambiguous "$blank_volumes"
   check_zones "$(volumes broker,id,zone)"
+}
+
+# With `identity: volume`, a new instance claims any free data volume in its zone.
+warn_of_removed_brokers() {
+  local left
+  left=$(volumes id "broker!=$BROKERS" | xargs)
+  [[ $left && $IDENTITY = volume ]] || return 0
+  plan_step "Warning: a new instance could claim $left instead of its own volume, and then not start. The profile no longer has their" \
+    "brokers. Once those hold no partitions, run: aws ec2 delete-tags --region $REGION --tags Key=kafka-broker-id --resources $left"
 }
 
 plan_new_instances() {
@@ -5407,7 +5460,9 @@ is_healthy() {
 # ask_another_node IGNORED_BROKER FUNCTION ARGUMENT...: prints the problems that the first reachable node reports, or why none is reachable.
 ask_another_node() {
   local instance problems="no instance is running"
-  for instance in $(instances id state=running "broker!=$1"); do
+  if [ "$(instances id state=running broker=None)" ]; then problems="no instance has attached a data volume yet"; fi
+  # A node without a broker would report that all brokers are down.
+  for instance in $(instances id state=running "broker!=$1 None"); do
     if problems=$(call_node "$instance" "${@:2}" 2> "$scratch/error"); then break; fi
     problems="$instance is unreachable: $(tail -n 1 "$scratch/error")"
     [[ $problems != *AccessDenied* ]] || fail "$problems"
@@ -5429,7 +5484,7 @@ report_boot_errors() {
     if [[ $text = *'could not read the CA parameter'* ]]; then log_once "That is normal for five minutes after the CA's KMS key was created."; fi
   done
   report_launch_errors
-  stuck_volume_advice "$BROKERS" | while read -r text; do log_once "$text"; done
+  { stuck_volume_advice "$BROKERS" && load_former_instances && advise_on_former_instances; } | while read -r text; do log_once "$text"; done
 }
 
 # is_waiting_for_restore BOOT_ERROR: `restore` ends these waits itself, and their advice would break its order.
@@ -5490,7 +5545,7 @@ run_connect() {
   if [ "$CLIENT_USERS" ]; then
     local topic directory=secrets/$user
     topic=$(client_users topic "user=$user")
-    save_client_files "$instance" "$user" "$directory" "$BOOTSTRAP_SERVERS"
+    save_client_files "$instance" "$user" "$directory" "${listed:-$BOOTSTRAP_SERVERS}"
     (umask 077 && print_spring_settings "$directory/client.properties" | fill_in "$servers" "$user" > "$directory/spring.properties")
     echo "Logged in as $user. The client settings are in ${self%/*}/$directory: client.properties for Java, spring.properties for Spring Boot," \
       "and kcat.conf for librdkafka clients. Run your application in a copy of that directory. These files hold the credentials, so do not commit them."
@@ -5620,6 +5675,7 @@ run_status() {
   load_resources
   if [ "$(instances id stopped=yes)" ]; then instances broker,id,state && check_not_stopped; fi
   if [ "$(missing_brokers)" ]; then load_untagged; fi
+  load_former_instances
   running=$(instances id state=running "broker=$BROKERS")
   if [ "$running" ] && has_agent $running; then all_online=yes; fi
   create_reply_key
@@ -5677,7 +5733,7 @@ print_broker() {
   local instance state report advice line
   read -r instance state <<< "$(instances id,state "broker=$1" | first)"
   report=${state:-no instance}
-  if [ -z "$state" ] && [ "$(instances id broker=None "zone=$(data_zone "$1")")" ]; then report=booting; fi
+  if [ -z "$state" ] && [ "$(instances id broker=None "zone=$(data_zone "$1")" "id!=$(former_instances id)")" ]; then report=booting; fi
   if [ "$state" = running ]; then report=$(grep -vE '^(cluster|lacks|note): ' "$scratch/$instance.status"); fi
   echo "$1 $(node "$1" host) $instance $(first <<< "$report")"
   advice=$(stuck_volume_advice "$1")
@@ -5709,7 +5765,7 @@ advise() {
   summary=$(first <<< "$3")
   zone=$(instances zone "id=$2" "zone!=$(data_zone "$1")")
   if [[ $summary != up,* && $zone && $(volumes id "broker=$1" instance=None) && $(instances id "id=$2" disk=None) ]]; then
-    echo "The instance is in $zone, but its data volume is in $(data_zone "$1"). Run $self replace $1"
+    echo "The instance is in $zone, but its data volume is in $(data_zone "$1"). $(advise_on_replacement "$1")"
     return
   fi
   if [[ $summary != up,* && $(restore_volumes id "broker=$1" role=new) && -z $(volumes id "broker=$1") ]]; then
@@ -5724,7 +5780,7 @@ advise() {
     pending | *', still booting'*) echo "It is still booting, which takes several minutes. Wait, then run $self status again" ;;
     booting | 'not up, '*)
       if [ -z "$(volumes id "broker=$1")" ]; then
-        echo "No data volume found. Run $self replace $1"
+        echo "No data volume found. $(advise_on_lost_volume "$1")"
       elif [ "$2" ]; then
         echo "Run $self shell $1 sudo kafka-node status"
       else
@@ -5739,6 +5795,30 @@ advise() {
       ;;
     *) echo "Wait for the instance to change its state" ;;
   esac
+}
+
+registered_brokers() { grep -hs '^up, sees ' "$scratch"/*.status | sed 's/^up, sees //; s/,.*//' | xargs || true; }
+
+# advise_on_replacement BROKER
+advise_on_replacement() {
+  local others
+  others=$(nodes broker "broker!=$1 $(registered_brokers)" | xargs)
+  if [ -z "$others" ]; then
+    echo "Run $self replace $1"
+  elif [ "$(registered_brokers)" ]; then
+    echo "No node sees broker ${others// /, } either, so replace would only wait. See \"A lost majority\" in docs/recover.md"
+  else
+    echo "No node reports on the other brokers. If your clients fail, see \"A lost majority\" in docs/recover.md. Otherwise run $self replace $1"
+  fi
+}
+
+# advise_on_lost_volume BROKER
+advise_on_lost_volume() {
+  if [[ $(brokers_without_volume) = *' '* ]]; then
+    echo "Another broker has none either. See \"Two volumes are lost\" in docs/recover.md"
+  else
+    echo "Run $self replace $1"
+  fi
 }
 
 # Prints the Availability Zone that the broker's instance must be in, if it is known.
@@ -5759,6 +5839,8 @@ advise_on_disks() {
 advise_on_missing_instance() {
   if [ "$(untagged id "broker=$1 None")" ]; then
     echo "Its instance lacks the cluster's tags. Add them as shown below"
+  elif [ "$(former_instances id "broker=$1")" ]; then
+    echo "Its instance has no usable data volume, as shown below"
   elif [ "$(stray_instances)" ]; then
     echo "It needs an instance in $(data_zone "$1"). Terminate the instance that is in the wrong zone, as shown below"
   elif [ "$NEEDS_OWN_GROUP" ]; then
@@ -5773,7 +5855,7 @@ advise_on_unreachable_instance() {
   local error registered checks
   error=$(tail -n 1 "$scratch/$2.error")
   echo "Neither Systems Manager nor SSH can reach it: $error"
-  registered=$(sed -n 's/^up, sees \([0-9 ]*\),.*/\1/p' "$scratch"/*.status | xargs)
+  registered=$(registered_brokers)
   if [[ $error =~ AccessDenied|Throttling|RequestLimit ]]; then
     echo "AWS refused the request, which says nothing about the broker. Fix that error, then run $self status again"
     return
@@ -5785,7 +5867,7 @@ advise_on_unreachable_instance() {
   checks=$(aws ec2 describe-instance-status --instance-ids "$2" \
     --query 'InstanceStatuses[].[InstanceStatus.Status, SystemStatus.Status]') || checks=unknown
   if [[ $checks = *impaired* ]]; then
-    echo "It fails EC2's status checks. Run $self replace $1"
+    echo "It fails EC2's status checks. $(advise_on_replacement "$1")"
   elif [[ $checks = *initializing* ]]; then
     echo "It is still booting, which takes several minutes. Wait, then run $self status again"
   elif [ -z "$registered" ]; then
@@ -5794,7 +5876,7 @@ advise_on_unreachable_instance() {
     print_boot_error "$2"
     echo "The other brokers do not see it. It started recently, and may still be booting. $(advise_on_access "$2")"
   else
-    echo "The other brokers do not see it, so it is down. Run $self replace $1"
+    echo "The other brokers do not see it, so it is down. $(advise_on_replacement "$1")"
   fi
 }
 
@@ -5816,7 +5898,8 @@ stray_instances() {
 # An instance has no broker ID until it has attached a data volume.
 print_unclaimed_instances() {
   local instance zone state
-  instances id,zone,state broker=None | while read -r instance zone state; do
+  advise_on_former_instances
+  instances id,zone,state broker=None "id!=$(former_instances id)" | while read -r instance zone state; do
     echo "$instance in $zone is $state, and has not attached a data volume yet"
     print_boot_error "$instance" | sed 's/^/  /'
     if grep -qx "$instance" <<< "$(stray_instances)"; then
@@ -6175,7 +6258,9 @@ run_tunnel() {
 run_replace() {
   local volume instance difference advice="Check $self status. Running replace again would terminate the new instance."
   take_lock
+  identify_former_instance "$1"
   check_replaceable "$1"
+  warn_of_lost_majority "$1"
   volume=$(volume "$1")
   if [ "$volume" ]; then
     warn_of_unfixed_templates "$1" "To deploy the fix first, run $self launch --no-wait."
@@ -6189,9 +6274,11 @@ run_replace() {
     check_templates "$1"
     require_ca
     plan_requirements
+    warn_of_removed_brokers
     if [ "$BACKUP_TAG" ]; then plan_backup_tags; fi
   else
     check_stage_prepared
+    check_no_other_lost "$1"
     plan_blank_volumes "$1"
     plan_deployment "$1"
   fi
@@ -6201,8 +6288,8 @@ run_replace() {
   plan_dns "$1"
   review_plan
   if [ -z "$volume" ]; then create_blank_volume "$1"; fi
-  # For a broker that had neither, the deployment of the blank volume has launched the new instance.
-  if [ "$volume$instance" ]; then replace "$1" '' "$advice"; else wait_healthy; fi
+  # A broker that had no instance may have one by now: the deployment of a blank volume launches it, and so does a group.
+  if [[ $instance || ($volume && -z $(instance "$1")) ]]; then replace "$1" '' "$advice"; else wait_healthy; fi
   verify_brokers "$1" "$advice"
   # The volume may be a blank one from this run, or from an interrupted one.
   verify_volume_tags "$advice"
@@ -6217,6 +6304,19 @@ check_replaceable() {
     fail "the Auto Scaling group would give the new instance a blank volume, because data.claim is false. If every partition has" \
       "another replica, run: aws autoscaling terminate-instance-in-auto-scaling-group --region $REGION" \
       "--no-should-decrement-desired-capacity --instance-id $instance"
+}
+
+# warn_of_lost_majority BROKER: the command still waits, because the brokers may come back.
+warn_of_lost_majority() {
+  local instance registered down
+  down=$(missing_brokers)
+  for instance in $(instances id state=running "broker!=$1 None"); do
+    registered=$(time_limit=$(at_most 60) call_node "$instance" print_brokers 2> /dev/null) || continue
+    down=$(nodes broker "broker!=$registered" | xargs)
+    if [ "$registered" ]; then break; fi
+  done
+  [[ $down != *' '* ]] || log "Warning: no node sees brokers ${down// /, }, and replace waits until all but broker $1 are in sync. Unless" \
+    "they are starting, or your clients still work, press Ctrl-C, and see \"A lost majority\" in docs/recover.md."
 }
 
 # plan_replacement BROKER [REASON]
@@ -6274,7 +6374,7 @@ plan_partitions() {
 load_few_replicas() {
   local instance
   if [ -e "$scratch/few-replicas" ]; then return; fi
-  for instance in $(instances id state=running); do
+  for instance in $(instances id state=running broker!=None); do
     if call_node "$instance" list_few_replicas > "$scratch/few-replicas" 2> /dev/null; then return; fi
   done
   rm -f "$scratch/few-replicas"
@@ -6324,6 +6424,74 @@ replace() {
 
 # Waits at most 10 minutes, and ignores a timeout: terminating an instance on a failed host can take hours.
 wait_terminated() { ignore_error 'Max attempts exceeded' retrying 'terminal failure state' aws ec2 wait instance-terminated --instance-ids $1; }
+
+# ==> former-instances.sh <==
+# Finds the instance of a broker that has lost its data volume.
+# With `identity: volume`, only the volume's tag says which broker an instance is. Once that volume has failed or lost its tag, the instance
+# is listed without a broker, like one that is booting. But it never claims another volume, and it keeps its Auto Scaling group full.
+FORMER_INSTANCES=''
+former_instances() { select_rows 'broker id disk state' "$@" <<< "$FORMER_INSTANCES"; }
+
+# Loads the instances that still hold such a volume. `state` is the volume's. `restore` deals with the volumes that it has set aside.
+load_former_instances() {
+  local disks rows
+  disks=$(instances disk broker=None "disk!=None $(volumes id) $(restore_volumes id)" | paste -sd , -)
+  rows=${disks:+$(aws ec2 describe-volumes --filters "Name=volume-id,Values=$disks" \
+    --query "Volumes[].[$(tag_query kafka-broker-id), VolumeId, State, $(tag_query Name)]")} || exit
+  FORMER_INSTANCES=$(while read -r broker disk state host; do
+    [[ $broker = None || $state = error ]] || continue
+    # A volume is named after its broker's host, unless the user has created it.
+    if [ "$broker" = None ]; then broker=$(nodes broker "host=$host"); fi
+    echo "${broker:-None} $(instances id "disk=$disk") $disk $state"
+  done <<< "$rows")
+}
+
+# identify_former_instance BROKER: from now on, load_resources lists that instance with its broker.
+identify_former_instance() {
+  local found instance
+  if [ "$(instances id "broker=$1")" ]; then return; fi
+  load_former_instances
+  found=$(former_instances id "broker=$1" | first)
+  # A compromised node can lie, so ask the nodes only if EC2 cannot tell.
+  if [ -z "$found" ]; then found=$(ask_for_former_instance "$1"); fi
+  if [ "$found" ]; then
+    former_instance=$found former_broker=$1
+    load_resources
+    return
+  fi
+  for instance in $(instances id broker=None "zone=$(data_zone "$1")" "id!=$(former_instances id broker!=None)"); do
+    plan_step "Keep $instance, which has no broker and may be booting. If it has attached no data volume ten minutes after one is free," \
+      "terminate it yourself."
+  done
+}
+
+# ask_for_former_instance BROKER: prints the instance without a data volume whose node says that it is this broker.
+ask_for_former_instance() {
+  local instance minutes=0
+  # EC2 lists an attachment with a delay (EC2 API reference, "Eventual consistency"), so a node may just have claimed the broker's volume.
+  if [ "$(volumes id "broker=$1")" ]; then minutes=5; fi
+  for instance in $(former_instances id broker=None) $(instances id state=running broker=None disk=None "zone=$(data_zone "$1")"); do
+    if [ "$(time_limit=$(at_most 30) call_node "$instance" print_broker_id $minutes 2> /dev/null)" = "$1" ]; then echo "$instance" && return; fi
+  done
+}
+
+advise_on_former_instances() {
+  local broker instance disk state
+  former_instances all | while read -r broker instance disk state; do
+    if [ "$broker" = None ]; then
+      echo "$instance holds $disk, which is not tagged for a broker, so it takes no other volume"
+    elif [ "$(instances id "broker=$broker")" ]; then
+      echo "$instance holds $disk, which broker $broker no longer uses. To terminate it, run:" \
+        "aws ec2 terminate-instances --region $REGION --instance-ids $instance"
+    elif [ "$state" = error ]; then
+      echo "$instance holds $disk, which has failed. $(advise_on_lost_volume "$broker")"
+    else
+      echo "$instance holds $disk, which has lost its tag. If that volume is intact, and broker $broker has no other, run:" \
+        "aws ec2 create-tags --region $REGION --resources $disk --tags Key=kafka-broker-id,Value=$broker"
+      echo "  Otherwise the volume counts as lost. $(advise_on_lost_volume "$broker")"
+    fi
+  done
+}
 
 # ==> successor.sh <==
 # Shows what the successor of an instance will not get.
@@ -7100,14 +7268,25 @@ run_roll() {
   check_backup_policy
   echo "All brokers are up to date."
   report_topics
-  if [ "$STAGE_NEXT" ]; then log "The stage is complete. Next: $STAGE_NEXT"; fi
+  if [ "$STAGE_NEXT" ]; then log "The stage is complete. Next: $STAGE_NEXT"; else advise_after_growth; fi
+}
+
+# A growth only restarts the first broker, so its instance keeps the boot code of a single broker.
+advise_after_growth() {
+  local broker=${BROKERS%% *} missing address='It keeps its host name, so clients need no change.'
+  [[ $DYNAMIC_QUORUM && $BROKERS = *' '* ]] || return 0
+  missing=$(call_node "$(instance "$broker")" list_missing_markers $(cut -d ' ' -f 1 <<< "$NODE_FIXES") 2> /dev/null) || missing=unknown
+  if [ -z "$missing" ]; then return; fi
+  if changes_address "$broker"; then address='Its address then changes, so update the bootstrap servers of your clients.'; fi
+  log "As the final step of the growth, run $self replace $broker. Until then, that broker lacks the guards that keep a blank or restored" \
+    "volume from erasing records. $address"
 }
 
 balances_leaders() { [[ $BROKERS = *' '* ]] && ! grep -qiE "KAFKA_AUTO_LEADER_REBALANCE_ENABLE: ['\"]?false" broker-*/docker-compose.yml; }
 
 # A restarted broker leads nothing until Kafka's next check, which runs every five minutes (leader.imbalance.check.interval.seconds).
 restore_leaders() {
-  (time_limit=$(at_most 180) call_node "$(instances id state=running | first)" elect_preferred_leaders) &> "$scratch/election" ||
+  (time_limit=$(at_most 180) call_node "$(instances id state=running broker!=None | first)" elect_preferred_leaders) &> "$scratch/election" ||
     log "Note: the preferred leader election failed ($(grep -v $'^\tat ' "$scratch/election" | tail -n 1))." \
       "Kafka repeats it on its own, by default within five minutes."
 }
@@ -7958,6 +8137,10 @@ have_leaders() {
     END { exit offline }'
 }
 
+# print_broker_id MINUTES: prints nothing if the node has become a broker within that time.
+print_broker_id() { [ "$(find /etc/kafka-node -name broker.env -mmin "-$1")" ] || echo "${BROKER_ID-}"; }
+# Unlike list_brokers, it succeeds even if this node's broker is down.
+print_brokers() { list_brokers || true; }
 is_registered() { [[ " $(list_brokers) " = *" $1 "* ]]; }
 volume_usage() { if mountpoint -q "$MOUNT"; then df --output=pcent "$MOUNT" | tail -n 1 | xargs; else echo missing; fi; }
 

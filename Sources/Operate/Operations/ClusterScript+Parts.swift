@@ -23,7 +23,7 @@ extension ClusterScript {
     parts += [.connect, .users, .status, .fullDisk, .logs, .stop, .shell] + (hasUI ? [.ui] : [])
     parts += cluster.forwardedListener == nil ? [.noTunnel] : [.tunnel, .tunnelSessions]
     if hasUI || cluster.forwardedListener != nil { parts.append(.forward) }
-    parts += [.replace, .successor, .backups, .backupChoice, .restore, .startOrder]
+    parts += [.replace, .formerInstances, .successor, .backups, .backupChoice, .restore, .startOrder]
     parts += [.restoreResult, .roll, .images, .move, .delete, .caRemoval]
     if cluster.isSecured { parts.append(.renew) }
     parts +=

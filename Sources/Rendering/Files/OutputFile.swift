@@ -97,9 +97,7 @@ extension Rendering {
     {
       files.append(.json(path: "iam/trust.json") { AccessPolicy.trustPolicy(of: cluster) })
     }
-    if cluster.routes.includeAWSCLI {
-      files.append(OutputFile(ManualVariables.path) { Array(ManualVariables.text(of: cluster).utf8) })
-    }
+    files.append(OutputFile(ManualVariables.path) { Array(ManualVariables.text(of: cluster).utf8) })
     if cluster.delivers(.terraform) {
       // Copy the user-data into the Terraform directory, because a Terraform run may only have access to that directory.
       files += nodeGroups.map { nodeGroup in

@@ -50,28 +50,34 @@ has_no_namesake() {
 
 # select_broker ID: sets BROKER, FILES, TEMPLATE, INSTANCE and VOLUME, and ROLE and POLICY for the nodes' generated role.
 select_broker() {
-  local directory=broker-$1 suffix=-broker-$1
+  local directory=broker-$1 suffix=-broker-$1 instance volume holder
   if [ "$IDENTITY" = volume ]; then directory=brokers suffix=''; fi
   BROKER=$1 FILES=$OUTPUT/$directory TEMPLATE=$CLUSTER-$directory INSTANCE='' VOLUME=''
   if [ "$HAS_ROLES" ]; then ROLE=kafka-$CLUSTER$suffix POLICY=$OUTPUT/iam/policy$suffix.json; fi
-  if [ "$IDENTITY" = volume ]; then
-    # An instance that shares its launch template has no broker id tag.
-    look_up ec2 describe-volumes --filters "${FILTERS[@]}" "Name=tag:kafka-broker-id,Values=$1" \
-      --query "Volumes[?$OWNED].[Attachments[0].InstanceId, VolumeId]" || return
-  else
-    look_up ec2 describe-instances --filters "${FILTERS[@]}" "Name=tag:kafka-broker-id,Values=$1" \
-      Name=instance-state-name,Values=pending,running,stopping,stopped \
-      --query "Reservations[].Instances[?$OWNED][].[InstanceId, BlockDeviceMappings[?DeviceName=='$DEVICE'] | [0].Ebs.VolumeId]" || return
-  fi
+  look_up ec2 describe-instances --filters "${FILTERS[@]}" "Name=tag:kafka-broker-id,Values=$1" \
+    Name=instance-state-name,Values=pending,running,stopping,stopped \
+    --query "Reservations[].Instances[?$OWNED][].[InstanceId, BlockDeviceMappings[?DeviceName=='$DEVICE'] | [0].Ebs.VolumeId]" || return
   if [[ $FOUND = *$'\n'* ]]; then echo "broker $1 is ambiguous: $FOUND" && return 1; fi
-  read -r INSTANCE VOLUME <<< "${FOUND:-None None}"
+  read -r instance volume <<< "${FOUND:-None None}"
+  # The volume may be detached, or held by an instance that is shutting down. An instance that shares its launch template has no broker id tag.
+  if [ "$volume" = None ]; then
+    find_volume "$1" '[Attachments[0].InstanceId, VolumeId]' || return
+    if [[ $FOUND = *$'\n'* ]]; then echo "broker $1 is ambiguous: $FOUND" && return 1; fi
+    read -r holder volume <<< "${FOUND:-None None}"
+    # Any instance can hold the volume, such as one that is used for a repair.
+    if [ "$holder" != None ]; then
+      look_up ec2 describe-instances --filters "${FILTERS[@]}" "Name=instance-id,Values=$holder" --query 'Reservations[].Instances[].InstanceId' || return
+      instance=${FOUND:-$instance}
+    fi
+  fi
+  INSTANCE=$instance VOLUME=$volume
   echo "broker $1: instance $INSTANCE, data volume $VOLUME"
 }
 
-# find_volume BROKER: a root volume can have the same tags, but is deleted with its instance.
+# find_volume BROKER [FIELDS]: a root volume can have the same tags, but is deleted with its instance.
 find_volume() {
   look_up ec2 describe-volumes --filters "${FILTERS[@]}" "Name=tag:kafka-broker-id,Values=$1" \
-    --query "Volumes[?$OWNED] | [?!(Attachments[0].DeleteOnTermination) || Attachments[0].Device=='$DEVICE'].VolumeId"
+    --query "Volumes[?$OWNED] | [?!(Attachments[0].DeleteOnTermination) || Attachments[0].Device=='$DEVICE'].${2:-VolumeId}"
 }
 
 # create_volume BROKER ZONE NAME: prints the id of the broker's data volume, after creating a blank one if it has none.

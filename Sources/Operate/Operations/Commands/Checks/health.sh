@@ -50,7 +50,9 @@ is_healthy() {
 # ask_another_node IGNORED_BROKER FUNCTION ARGUMENT...: prints the problems that the first reachable node reports, or why none is reachable.
 ask_another_node() {
   local instance problems="no instance is running"
-  for instance in $(instances id state=running "broker!=$1"); do
+  if [ "$(instances id state=running broker=None)" ]; then problems="no instance has attached a data volume yet"; fi
+  # A node without a broker would report that all brokers are down.
+  for instance in $(instances id state=running "broker!=$1 None"); do
     if problems=$(call_node "$instance" "${@:2}" 2> "$scratch/error"); then break; fi
     problems="$instance is unreachable: $(tail -n 1 "$scratch/error")"
     [[ $problems != *AccessDenied* ]] || fail "$problems"
@@ -72,7 +74,7 @@ report_boot_errors() {
     if [[ $text = *'could not read the CA parameter'* ]]; then log_once "That is normal for five minutes after the CA's KMS key was created."; fi
   done
   report_launch_errors
-  stuck_volume_advice "$BROKERS" | while read -r text; do log_once "$text"; done
+  { stuck_volume_advice "$BROKERS" && load_former_instances && advise_on_former_instances; } | while read -r text; do log_once "$text"; done
 }
 
 # is_waiting_for_restore BOOT_ERROR: `restore` ends these waits itself, and their advice would break its order.

@@ -98,7 +98,7 @@ plan_deployment_risks() {
   plan_broker_risks "$broker" "$(embedded_compose_file "$broker" <<< "$data")"
   # The list may be in the bundle.
   acls=$(embedded_file acls <<< "$data")
-  if [ "$acls" ]; then plan_acl_risks "$acls"; else plan_node_acl_risks "$(instances id state=running | first)"; fi
+  if [ "$acls" ]; then plan_acl_risks "$acls"; else plan_node_acl_risks "$(instances id state=running broker!=None | first)"; fi
 }
 
 # plan_node_acl_risks INSTANCE

@@ -20,6 +20,8 @@ tag_query() { echo "Tags[?Key=='$1']|[0].Value"; }
 listed_instances='' listed_volumes=''
 # The restored volumes that count as data volumes even before they have the tag kafka-broker-id (see start-order.sh).
 ordered_volumes=''
+# An instance that has lost its volume, and its broker (see former-instances.sh).
+former_instance='' former_broker=''
 
 # relist PREVIOUS COMMAND...: prints the rows of COMMAND, whose second column is an ID. An answer can omit a resource that exists (EC2 API
 # reference, "Eventual consistency"), so a resource of the PREVIOUS rows counts as gone only if two answers in a row omit it.
@@ -56,6 +58,7 @@ load_resources() {
   INSTANCES=$(select_rows "$INSTANCE_COLUMNS" all "cluster_id=$OWN_IDS" state!=shutting-down <<< "$listed" |
     while read -r broker id rest; do
       if [ "$broker" = None ]; then broker=$(volumes broker "instance=$id" | first); fi
+      if [ "$id" = "$former_instance" ]; then broker=$former_broker; fi
       # With `identity: volume`, keep an instance that has no broker tag and no volume: it may be booting.
       if [[ $broker || $IDENTITY = volume ]]; then echo "${broker:-None} $id $rest"; fi
     done | sort -n)

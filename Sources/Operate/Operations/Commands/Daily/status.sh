@@ -6,6 +6,7 @@ run_status() {
   load_resources
   if [ "$(instances id stopped=yes)" ]; then instances broker,id,state && check_not_stopped; fi
   if [ "$(missing_brokers)" ]; then load_untagged; fi
+  load_former_instances
   running=$(instances id state=running "broker=$BROKERS")
   if [ "$running" ] && has_agent $running; then all_online=yes; fi
   create_reply_key
@@ -63,7 +64,7 @@ print_broker() {
   local instance state report advice line
   read -r instance state <<< "$(instances id,state "broker=$1" | first)"
   report=${state:-no instance}
-  if [ -z "$state" ] && [ "$(instances id broker=None "zone=$(data_zone "$1")")" ]; then report=booting; fi
+  if [ -z "$state" ] && [ "$(instances id broker=None "zone=$(data_zone "$1")" "id!=$(former_instances id)")" ]; then report=booting; fi
   if [ "$state" = running ]; then report=$(grep -vE '^(cluster|lacks|note): ' "$scratch/$instance.status"); fi
   echo "$1 $(node "$1" host) $instance $(first <<< "$report")"
   advice=$(stuck_volume_advice "$1")
@@ -95,7 +96,7 @@ advise() {
   summary=$(first <<< "$3")
   zone=$(instances zone "id=$2" "zone!=$(data_zone "$1")")
   if [[ $summary != up,* && $zone && $(volumes id "broker=$1" instance=None) && $(instances id "id=$2" disk=None) ]]; then
-    echo "The instance is in $zone, but its data volume is in $(data_zone "$1"). Run $self replace $1"
+    echo "The instance is in $zone, but its data volume is in $(data_zone "$1"). $(advise_on_replacement "$1")"
     return
   fi
   if [[ $summary != up,* && $(restore_volumes id "broker=$1" role=new) && -z $(volumes id "broker=$1") ]]; then
@@ -110,7 +111,7 @@ advise() {
     pending | *', still booting'*) echo "It is still booting, which takes several minutes. Wait, then run $self status again" ;;
     booting | 'not up, '*)
       if [ -z "$(volumes id "broker=$1")" ]; then
-        echo "No data volume found. Run $self replace $1"
+        echo "No data volume found. $(advise_on_lost_volume "$1")"
       elif [ "$2" ]; then
         echo "Run $self shell $1 sudo kafka-node status"
       else
@@ -125,6 +126,30 @@ advise() {
       ;;
     *) echo "Wait for the instance to change its state" ;;
   esac
+}
+
+registered_brokers() { grep -hs '^up, sees ' "$scratch"/*.status | sed 's/^up, sees //; s/,.*//' | xargs || true; }
+
+# advise_on_replacement BROKER
+advise_on_replacement() {
+  local others
+  others=$(nodes broker "broker!=$1 $(registered_brokers)" | xargs)
+  if [ -z "$others" ]; then
+    echo "Run $self replace $1"
+  elif [ "$(registered_brokers)" ]; then
+    echo "No node sees broker ${others// /, } either, so replace would only wait. See \"A lost majority\" in docs/recover.md"
+  else
+    echo "No node reports on the other brokers. If your clients fail, see \"A lost majority\" in docs/recover.md. Otherwise run $self replace $1"
+  fi
+}
+
+# advise_on_lost_volume BROKER
+advise_on_lost_volume() {
+  if [[ $(brokers_without_volume) = *' '* ]]; then
+    echo "Another broker has none either. See \"Two volumes are lost\" in docs/recover.md"
+  else
+    echo "Run $self replace $1"
+  fi
 }
 
 # Prints the Availability Zone that the broker's instance must be in, if it is known.
@@ -145,6 +170,8 @@ advise_on_disks() {
 advise_on_missing_instance() {
   if [ "$(untagged id "broker=$1 None")" ]; then
     echo "Its instance lacks the cluster's tags. Add them as shown below"
+  elif [ "$(former_instances id "broker=$1")" ]; then
+    echo "Its instance has no usable data volume, as shown below"
   elif [ "$(stray_instances)" ]; then
     echo "It needs an instance in $(data_zone "$1"). Terminate the instance that is in the wrong zone, as shown below"
   elif [ "$NEEDS_OWN_GROUP" ]; then
@@ -159,7 +186,7 @@ advise_on_unreachable_instance() {
   local error registered checks
   error=$(tail -n 1 "$scratch/$2.error")
   echo "Neither Systems Manager nor SSH can reach it: $error"
-  registered=$(sed -n 's/^up, sees \([0-9 ]*\),.*/\1/p' "$scratch"/*.status | xargs)
+  registered=$(registered_brokers)
   if [[ $error =~ AccessDenied|Throttling|RequestLimit ]]; then
     echo "AWS refused the request, which says nothing about the broker. Fix that error, then run $self status again"
     return
@@ -171,7 +198,7 @@ advise_on_unreachable_instance() {
   checks=$(aws ec2 describe-instance-status --instance-ids "$2" \
     --query 'InstanceStatuses[].[InstanceStatus.Status, SystemStatus.Status]') || checks=unknown
   if [[ $checks = *impaired* ]]; then
-    echo "It fails EC2's status checks. Run $self replace $1"
+    echo "It fails EC2's status checks. $(advise_on_replacement "$1")"
   elif [[ $checks = *initializing* ]]; then
     echo "It is still booting, which takes several minutes. Wait, then run $self status again"
   elif [ -z "$registered" ]; then
@@ -180,7 +207,7 @@ advise_on_unreachable_instance() {
     print_boot_error "$2"
     echo "The other brokers do not see it. It started recently, and may still be booting. $(advise_on_access "$2")"
   else
-    echo "The other brokers do not see it, so it is down. Run $self replace $1"
+    echo "The other brokers do not see it, so it is down. $(advise_on_replacement "$1")"
   fi
 }
 
@@ -202,7 +229,8 @@ stray_instances() {
 # An instance has no broker ID until it has attached a data volume.
 print_unclaimed_instances() {
   local instance zone state
-  instances id,zone,state broker=None | while read -r instance zone state; do
+  advise_on_former_instances
+  instances id,zone,state broker=None "id!=$(former_instances id)" | while read -r instance zone state; do
     echo "$instance in $zone is $state, and has not attached a data volume yet"
     print_boot_error "$instance" | sed 's/^/  /'
     if grep -qx "$instance" <<< "$(stray_instances)"; then

@@ -37,6 +37,7 @@ plan_deployment() {
   plan_requirements
   plan_restore_tag_removal
   plan_new_instances "$1"
+  warn_of_removed_brokers
   outdated=$(outdated_own_templates "$BROKERS" | sort -u | paste -sd ';' -)
   if [ "$outdated" ]; then plan_step "Warning: $outdated. Update it yourself, or a replacement would not get the rendered files."; fi
   planned_inputs=$(deployment_inputs)
@@ -45,6 +46,15 @@ plan_deployment() {
 check_volumes() {
   check_unambiguous "$blank_volumes"
   check_zones "$(volumes broker,id,zone)"
+}
+
+# With `identity: volume`, a new instance claims any free data volume in its zone.
+warn_of_removed_brokers() {
+  local left
+  left=$(volumes id "broker!=$BROKERS" | xargs)
+  [[ $left && $IDENTITY = volume ]] || return 0
+  plan_step "Warning: a new instance could claim $left instead of its own volume, and then not start. The profile no longer has their" \
+    "brokers. Once those hold no partitions, run: aws ec2 delete-tags --region $REGION --tags Key=kafka-broker-id --resources $left"
 }
 
 plan_new_instances() {

@@ -10,6 +10,7 @@ run_relocate() {
   for broker in $moved; do [ "$(node "$broker" zone)" ] || fail "broker $broker has no zone. Set nodes.zones and render again."; done
   [ "$(instances id "broker!=$moved None")" ] || fail "no other broker has an instance to replicate from. Run $self restore instead."
   check_zones "$(volumes broker,id,zone "broker!=$moved")"
+  check_no_other_lost "$moved"
   old_volumes=$(in_old_zones volumes "$moved" | xargs)
   old_instances=$(instances_to_relocate "$moved" | xargs)
   blank=$(nodes broker "broker=$moved" "broker!=$(volumes broker "id!=$old_volumes")" | xargs)

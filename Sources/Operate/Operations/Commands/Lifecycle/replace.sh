@@ -5,7 +5,9 @@
 run_replace() {
   local volume instance difference advice="Check $self status. Running replace again would terminate the new instance."
   take_lock
+  identify_former_instance "$1"
   check_replaceable "$1"
+  warn_of_lost_majority "$1"
   volume=$(volume "$1")
   if [ "$volume" ]; then
     warn_of_unfixed_templates "$1" "To deploy the fix first, run $self launch --no-wait."
@@ -19,9 +21,11 @@ run_replace() {
     check_templates "$1"
     require_ca
     plan_requirements
+    warn_of_removed_brokers
     if [ "$BACKUP_TAG" ]; then plan_backup_tags; fi
   else
     check_stage_prepared
+    check_no_other_lost "$1"
     plan_blank_volumes "$1"
     plan_deployment "$1"
   fi
@@ -31,8 +35,8 @@ run_replace() {
   plan_dns "$1"
   review_plan
   if [ -z "$volume" ]; then create_blank_volume "$1"; fi
-  # For a broker that had neither, the deployment of the blank volume has launched the new instance.
-  if [ "$volume$instance" ]; then replace "$1" '' "$advice"; else wait_healthy; fi
+  # A broker that had no instance may have one by now: the deployment of a blank volume launches it, and so does a group.
+  if [[ $instance || ($volume && -z $(instance "$1")) ]]; then replace "$1" '' "$advice"; else wait_healthy; fi
   verify_brokers "$1" "$advice"
   # The volume may be a blank one from this run, or from an interrupted one.
   verify_volume_tags "$advice"
@@ -47,6 +51,19 @@ check_replaceable() {
     fail "the Auto Scaling group would give the new instance a blank volume, because data.claim is false. If every partition has" \
       "another replica, run: aws autoscaling terminate-instance-in-auto-scaling-group --region $REGION" \
       "--no-should-decrement-desired-capacity --instance-id $instance"
+}
+
+# warn_of_lost_majority BROKER: the command still waits, because the brokers may come back.
+warn_of_lost_majority() {
+  local instance registered down
+  down=$(missing_brokers)
+  for instance in $(instances id state=running "broker!=$1 None"); do
+    registered=$(time_limit=$(at_most 60) call_node "$instance" print_brokers 2> /dev/null) || continue
+    down=$(nodes broker "broker!=$registered" | xargs)
+    if [ "$registered" ]; then break; fi
+  done
+  [[ $down != *' '* ]] || log "Warning: no node sees brokers ${down// /, }, and replace waits until all but broker $1 are in sync. Unless" \
+    "they are starting, or your clients still work, press Ctrl-C, and see \"A lost majority\" in docs/recover.md."
 }
 
 # plan_replacement BROKER [REASON]
@@ -104,7 +121,7 @@ plan_partitions() {
 load_few_replicas() {
   local instance
   if [ -e "$scratch/few-replicas" ]; then return; fi
-  for instance in $(instances id state=running); do
+  for instance in $(instances id state=running broker!=None); do
     if call_node "$instance" list_few_replicas > "$scratch/few-replicas" 2> /dev/null; then return; fi
   done
   rm -f "$scratch/few-replicas"

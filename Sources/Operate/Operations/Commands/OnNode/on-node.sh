@@ -76,6 +76,10 @@ have_leaders() {
     END { exit offline }'
 }
 
+# print_broker_id MINUTES: prints nothing if the node has become a broker within that time.
+print_broker_id() { [ "$(find /etc/kafka-node -name broker.env -mmin "-$1")" ] || echo "${BROKER_ID-}"; }
+# Unlike list_brokers, it succeeds even if this node's broker is down.
+print_brokers() { list_brokers || true; }
 is_registered() { [[ " $(list_brokers) " = *" $1 "* ]]; }
 volume_usage() { if mountpoint -q "$MOUNT"; then df --output=pcent "$MOUNT" | tail -n 1 | xargs; else echo missing; fi; }
 

@@ -12,6 +12,14 @@ lost_brokers() {
   nodes broker "broker=$(launched_brokers) $(doubtful_brokers)" "broker!=$(volumes broker) $(instances broker ${CLAIMS:+disk!=None})" | xargs
 }
 
+# check_no_other_lost BROKERS: the deployment would take another broker without a volume for a new one, and give it a blank volume.
+check_no_other_lost() {
+  local others
+  others=$(nodes broker "broker=$(lost_brokers)" "broker!=$1" | xargs)
+  [ -z "$others" ] || fail "no data volume found for broker ${others// /, } either. If a volume has only lost its tag, $self status" \
+    "prints the fix. Otherwise see \"Two volumes are lost\" in docs/recover.md."
+}
+
 plan_lost_volumes() {
   local lost saved
   lost=$(lost_brokers)
