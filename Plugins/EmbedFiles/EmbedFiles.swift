@@ -6,33 +6,33 @@ import PackagePlugin
 /// Each file becomes a static property of a generated type, such as `StepFile.beforeBundle` for `before-bundle.sh`.
 /// SwiftPM's `embedInCode` generates array literals instead, which take much longer to compile than string literals.
 @main struct EmbedFiles: BuildToolPlugin {
-  /// The target, the name of the type, and the file or directory to embed, relative to the package.
-  private static let embeddings: [(target: String, type: String, path: String)] = [
-    ("Catalog", "TableFile", "Sources/Generator/Catalog/Tables"),
-    ("Bootstrap", "StepFile", "Sources/Generator/Bootstrap"),
-    ("State", "LegacyFile", "Sources/Operate/State/Legacy/support.txt"),
-    ("Operations", "CommandFile", "Sources/Operate/Operations/Commands"),
-    ("Operations", "VariablesFile", "Sources/Operate/Operations/variables.sh"),
-    ("Pages", "ManualFile", "SECURITY.md"),
-    ("kafka-cloud-init", "ManualPage", "docs"),
-    ("kafka-cloud-init", "RemedyFile", "Sources/kafka-cloud-init/Commands/remedies.txt"),
+  /// The target, the name of the type, and the files or directories to embed, relative to the package.
+  private static let embeddings: [(target: String, type: String, paths: [String])] = [
+    ("Catalog", "TableFile", ["Sources/Generator/Catalog/Tables"]),
+    ("Bootstrap", "StepFile", ["Sources/Generator/Bootstrap"]),
+    ("State", "LegacyFile", ["Sources/Operate/State/Legacy/support.txt"]),
+    ("Operations", "CommandFile", ["Sources/Operate/Operations/Commands"]),
+    ("Operations", "VariablesFile", ["Sources/Operate/Operations/variables.sh"]),
+    ("Pages", "ManualFile", ["SECURITY.md"]),
+    ("kafka-cloud-init", "ManualPage", ["docs", "README.md", "SECURITY.md"]),
+    ("kafka-cloud-init", "RemedyFile", ["Sources/kafka-cloud-init/Commands/remedies.txt"]),
   ]
 
   private static let unitTypes: [String] = ["service", "timer", "conf"]
 
   func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
     try Self.embeddings.filter { $0.target == target.name }.map {
-      try command(embedding: $0.path, as: $0.type, context)
+      try command(embedding: $0.paths, as: $0.type, context)
     }
   }
 
-  private func command(embedding path: String, as type: String, _ context: PluginContext) throws -> Command {
-    let files = try files(at: context.package.directoryURL.appending(path: path))
+  private func command(embedding paths: [String], as type: String, _ context: PluginContext) throws -> Command {
+    let files = try paths.flatMap { try self.files(at: context.package.directoryURL.appending(path: $0)) }
     let script = context.package.directoryURL.appending(path: "Plugins/EmbedFiles/generate.sh")
     let output = context.pluginWorkDirectoryURL.appending(path: "\(type).swift")
     // A shell script, because a Swift tool would have to be compiled and linked before anything else.
     return .buildCommand(
-      displayName: "Embedding \(path)",
+      displayName: "Embedding \(paths[0])",
       executable: URL(filePath: "/bin/sh"),
       arguments: [script.path, type, output.path] + files.flatMap { [propertyName(of: $0), name(of: $0), $0.path] },
       inputFiles: [script] + files,

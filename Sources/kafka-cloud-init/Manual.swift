@@ -7,12 +7,12 @@ enum Manual {
   static let pages: [ManualPage] = [
     .tutorial, .concepts, .launch, .paste, .secure, .use, .monitor, .onCall, .troubleshooting, .change, .services,
     .cloudConfig, .upgrade, .recover, .restoreTopic, .move, .limits, .clusterSh, .byHand, .profile, .findings, .iam,
-    .node, .testing, .oldReleases,
+    .node, .testing, .oldReleases, .security, .readme,
   ]
 
   /// These pages repeat the tasks of others, or mention almost every word.
   private static let secondaryPages: [String] = [
-    ManualPage.tutorial, .byHand, .profile, .findings, .iam, .node, .testing,
+    ManualPage.tutorial, .byHand, .profile, .findings, .iam, .node, .testing, .security, .readme,
   ].map(\.name)
 
   /// The titles that users look for by everyday words, in the singular or plural.
@@ -36,7 +36,21 @@ enum Manual {
     "`OutOfMemoryError`, `Cannot allocate memory`, exit code 137": ["oom", "out of memory"],
     "Add a user": ["acl", "add acl", "grant", "authorization", "access control"],
     "Restart a broker": ["reboot"],
-    "More brokers": ["scale", "scale out"],
+    "More brokers": ["scale", "scaling", "scale out", "scaling out", "add broker", "add node", "expand"],
+    "Fewer brokers": [
+      "scale in", "scale down", "scaling in", "scaling down", "shrink", "downsize", "decommission", "remove broker",
+      "remove a broker", "remove node",
+    ],
+    "Change the instance type or other EC2 settings": ["scale up", "scaling up", "vertical scaling"],
+    "Uneven load: one broker does all the work": [
+      "rebalance", "rebalancing", "rebalance partitions", "reassign", "reassignment", "reassign partitions", "balance",
+    ],
+    "Client certificates": ["mtls", "mutual tls", "two-way tls", "client cert", "client authentication"],
+    "Find drift": ["drift", "drift detection", "out of sync", "manual change"],
+    "If a node is compromised": [
+      "compromise", "break-in", "breach", "hacked", "intrusion", "intruder", "attack", "security incident",
+    ],
+    "One broker": ["quickstart", "quick start"],
     "A lost majority": ["two brokers down", "brokers down"],
     "Restore one topic": ["deleted topic", "topic deleted", "deleted a topic", "lost topic", "undelete"],
     "Take over a hand-made broker": ["adopt", "existing", "import", "takeover"],

@@ -81,9 +81,23 @@ import Testing
     ("laptop", "Connect from your machine"), ("timeout", "My client can't connect"), ("roll back", "Undo a change"),
     ("reboot", "Restart a broker"), ("oom", "`OutOfMemoryError`, `Cannot allocate memory`, exit code 137"),
     ("ordering", "Records are duplicated or out of order"), ("mirror-maker", "Copy topics from another Kafka"),
+    ("scale in", "Fewer brokers"), ("scale down", "Fewer brokers"), ("scaling", "More brokers"),
+    ("rebalance", "Uneven load: one broker does all the work"), ("mTLS", "Client certificates"),
+    ("drift", "Find drift"),
+    ("compromised", "If a node is compromised"), ("break-in", "If a node is compromised"), ("quickstart", "One broker"),
+    ("SECURITY.md", "Security"), ("security", "Secure a cluster"),
   ])
   func `a search prints the best section`(words: String, title: String) throws {
     #expect(try Scratch().shell("$PROGRAM help \(words)").output.prefix { $0 != "\n" }.hasSuffix("# \(title)"))
+  }
+
+  @Test(arguments: [
+    ("TopicAuthorizationException", "{topic:"), ("GROUP_AUTHORIZATION_FAILED", "{group:"),
+    ("TransactionalIdAuthorizationException", "{transactional_id:"),
+    ("ClusterAuthorizationException", "{cluster: true"),
+  ])
+  func `an authorization error leads to its missing ACL`(error: String, acl: String) throws {
+    #expect(try Scratch().run(["help", error]).output.components(separatedBy: "\n## See also")[0].contains(acl))
   }
 
   @Test(arguments: [("acl", "# Use a cluster"), ("security", "Before 7.5")])
@@ -106,7 +120,7 @@ import Testing
 
   @Test func `each title that has everyday words is a heading`() throws {
     let titles = try MarkdownPage.read("Sources/kafka-cloud-init/Manual.swift").matches(of: #/\n    "(.+?)": \[/#)
-    let manual = try Self.pages.map(MarkdownPage.read).joined()
+    let manual = try (Self.pages + ["README.md", "SECURITY.md"]).map(MarkdownPage.read).joined()
     #expect(titles.count > 10 && titles.map(\.1).filter { !manual.contains("# \($0)\n") } == [])
   }
 

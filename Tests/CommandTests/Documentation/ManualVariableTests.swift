@@ -26,7 +26,7 @@ struct ManualVariableTests {
     var known = names(/[Ss]et `(\w+)` to/, in: page.text).subtracting(Self.shared.keys).union([
       "HOME", "PATH", "PWD", "Latest",
     ])
-    if page.text.contains("select_broker") { known.formUnion(Self.shared.keys) }
+    if page.text.contains(/select_broker|variables[.]sh/) { known.formUnion(Self.shared.keys) }
     for block in page.blocks where block.language == "sh" {
       if block.text.contains(". /etc/kafka-node/node.env") { known.formUnion(["OWNER", "STEPS"]) }
       // Kafka's config providers expand `${file:/…}`.

@@ -17,7 +17,7 @@ from .places import has_kafka_runtime
 from .profile import settings
 from .runner import scenario
 
-OLD_HOST = "events.corp.internal"
+OLD_HOST, OTHER_HOST = "events.corp.internal", "msk.corp.internal"
 # As a regular expression, the deleted topic's name also matches the other one.
 DELETED, LOOKALIKE = "refunds.v1", "refunds-v1"
 
@@ -153,7 +153,7 @@ def remove_mirror_maker(user: MovingWorkstation) -> None:
 def ruin_copy(user: MovingWorkstation) -> None:
     """Skips the timestamp limit, and follows "Copy afresh" up to the new start."""
     node = first_node(user)
-    user.paste("move", "variables", "settings", "user", "start", on=node)
+    user.paste("move", "variables", "target", "settings", "user", "start", on=node)
     # The log names the timestamp only if that record is the first of its batch.
     checks.wait_until(lambda: "failed to send record to invoices" in node.out("docker logs mirror 2>&1"), 600, "the rejected record")
     expect_match(user.paste("move", "compare", on=node), r"^invoices: (\d+) old, (?!\1 )\d+ new$", "the counts of the ruined copy")
@@ -175,7 +175,7 @@ def copy_topics(lab: Lab, user: MovingWorkstation) -> None:
     consumed = {group: user.kafka(client.bootstrap, "read", "invoices", group, 150) for group in ("billing", "lagging")}
     ruin_copy(user)
     with writing_without_error(lab, client, "invoices"):
-        user.paste("move", "variables", "timestamps", "settings", "user", "start", on=node)
+        user.paste("move", "variables", "timestamps", "target", "settings", "user", "start", on=node)
         checks.wait_until(lambda: "copied" in user.paste("move", "progress", on=node), 600, lambda: node.out("docker logs mirror")[-3000:])
     consumed["billing"] += user.kafka(client.bootstrap, "read", "invoices", "billing")
     stopped = time.monotonic()
@@ -203,6 +203,59 @@ def copy_topics(lab: Lab, user: MovingWorkstation) -> None:
     expect(re.findall("mm2.*|heartbeats", client.run("kafka-topics", "--bootstrap-server", client.bootstrap, "--list")), [], "new topics in the source")
     old.kill()
     lab.machines.remove(old)
+
+
+def other_cluster(lab: Lab, user: MovingWorkstation) -> tuple[Machine, dict[str, str]]:
+    """Returns the machine of a Kafka 4 that needs a login, and librdkafka's settings for it."""
+    machine = lab.machine(slot=SLOTS - 1, user_data=b"#cloud-config\n{}\n", has_record=False)
+    machine.power_on()
+    lab.network.set_own_record(OTHER_HOST, machine.address)
+    user.on_node(machine, f"cloud-init status --wait; /run/lab/guest/other-cluster.sh {OTHER_HOST} {lab.profile.release}")
+    checks.wait_until(lambda: "Kafka Server started" in machine.out("docker logs broker 2>&1"), 300, lambda: machine.out("docker logs broker 2>&1")[-2000:])
+    return machine, {"bootstrap.servers": f"{OTHER_HOST}:9092", "security.protocol": "SASL_PLAINTEXT", "sasl.mechanism": "PLAIN",
+                     "sasl.username": "mover", "sasl.password": "other-secret"}
+
+
+@scenario("move-out", "topics are copied to another Kafka that needs a login, during writes; their consumers skip nothing, and the originals stay",
+          after="mirror-target")
+def move_out(lab: Lab, user: MovingWorkstation) -> None:
+    node, (machine, other) = first_node(user), other_cluster(lab, user)
+    for topic in ("invoices", "customers"):
+        tool(user, f"kafka-topics --create --topic {topic} --partitions 3")
+    user.kafka(None, "write", "invoices", 1, "plain", "committed", "aborted")
+    user.kafka(None, "write", "customers", 0, "plain")
+    consumed = user.kafka(None, "read", "invoices", "billing", 150)
+    topics, acls = tool(user, "kafka-topics --list"), tool(user, "kafka-acls --list")
+    user.values = {"other-kafka.example.internal": OTHER_HOST, "REPLICAS=3": "REPLICAS=1"}
+    user.paste("move", "out-variables", on=node)
+    login = 'sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="mover" password="other-secret";'
+    user.on_node(node, f"printf '%s\\n' security.protocol=SASL_PLAINTEXT sasl.mechanism=PLAIN '{login}' > /root/mirror/new.properties")
+    with writing_without_error(lab, user.client, "invoices"):
+        user.paste("move", "out-user", on=node)
+        expect(len(set(re.findall(r"Cluster ID: (\S+)", user.paste("move", "out-check", on=node)))), 2, "the number of cluster ids")
+        user.paste("move", "out-timestamps", "settings", "out-logins", "start", on=node)
+        checks.wait_until(lambda: "copied" in user.paste("move", "out-progress", on=node), 600, lambda: node.out("docker logs mirror")[-3000:])
+    consumed += user.kafka(None, "read", "invoices", "billing")
+    stopped = time.monotonic()
+    stored = "".join(user.kafka(other, "read", "mm2-configs.out1.internal")) + node.out("docker logs mirror 2>&1; docker inspect mirror")
+    passwords = re.findall('password="(.*)"', node.out("cat /root/mirror/{out1,new}.properties"))
+    expect([password in stored for password in passwords], [False, False], "whether the passwords are stored")
+    time.sleep(max(0, stopped + 120 - time.monotonic()))
+    progress = user.paste("move", "out-progress", on=node)
+    expect_same(re.findall(r"(\S+) copied", progress), re.findall(r"(\S+) end", progress), "the progress")
+    expect(re.findall(".*ERROR.*", node.out("docker logs mirror 2>&1")), [], "MirrorMaker's errors")
+    expect_match(user.paste("move", "out-compare", on=node), r"^customers: 900 old, 900 new\ninvoices: (\d{4}) old, \1 new\n[\s\S]*^billing +invoices", "the counts")
+    user.paste("move", "out-remove", "out-remove-user", on=node)
+
+    expect((tool(user, "kafka-topics --list"), tool(user, "kafka-acls --list")), (topics, acls), "the topics and ACLs of the source")
+    for topic in ("customers", "invoices"):
+        records = user.kafka(None, "read", topic)
+        expect_same(user.kafka(other, "read", topic), records, topic)
+    expect_same(sorted(consumed + user.kafka(other, "read", "invoices", "billing")), sorted(records), "what the consumer group has read")
+    lab.note(f"all {len(records)} records are equal, and the group has read each once")
+    tool(user, "kafka-topics --delete --topic 'invoices|customers'")
+    machine.kill()
+    lab.machines.remove(machine)
 
 
 def fill_and_back_up(lab: Lab, user: MovingWorkstation) -> list[str]:
@@ -267,7 +320,7 @@ def open_backup(user: MovingWorkstation, count: int) -> None:
 def copy_back(user: MovingWorkstation, records: list[str]) -> None:
     node = first_node(user)
     user.paste("restore-topic", "create-restored", on=node)
-    user.paste("move", "settings", "user", "start", on=node)
+    user.paste("move", "target", "settings", "user", "start", on=node)
     checks.wait_until(lambda: user.paste("restore-topic", "count-restored", on=node).strip() == str(len(records)), 600,
                       lambda: node.out("docker logs mirror")[-3000:], pause=20)
     expect_same(user.kafka(None, "read", DELETED), records, "the restored records")

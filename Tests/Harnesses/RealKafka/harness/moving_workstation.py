@@ -1,4 +1,4 @@
-"""A workstation for the procedures that move records: its shells keep their variables."""
+"""A workstation for the procedures that move records: its shells keep their variables and functions."""
 import json
 
 from . import checks, manual, mirror_maker
@@ -33,7 +33,7 @@ class MovingWorkstation(ConnectedWorkstation):
             commands = manual.block(f"docs/{page}.md", name)
             for example, value in self.values.items():
                 commands = commands.replace(example, value)
-            commands = f"touch variables; . ./variables; set -a; trap 'export -p | sed s/-x// >> variables' EXIT\n{commands}"
+            commands = f"touch variables; . ./variables; set -a; trap '{{ export -p | sed s/-x//; declare -f; }} >> variables' EXIT\n{commands}"
             printed += self.on_node(on, commands) if on else self.shell(commands, typed=typed)
         return printed
 
@@ -47,9 +47,10 @@ class MovingWorkstation(ConnectedWorkstation):
         self.on_node(machine, "ln -sf xvdg /dev/sdg")
         return machine
 
-    def kafka(self, server: str | None, *words: object) -> list[str]:
-        """Runs ../records against a plaintext server, or else as the cluster's user `client`."""
+    def kafka(self, server: str | dict[str, str] | None, *words: object) -> list[str]:
+        """Runs ../records against a plaintext server, with the given settings, or else as the cluster's user `client`."""
         secrets = self.secrets("client")
-        settings = {"bootstrap.servers": server} if server else dict(line.split("=", 1) for line in (secrets / "kcat.conf").read_text().splitlines())
+        settings = {"bootstrap.servers": server} if isinstance(server, str) else server
+        settings = settings or dict(line.split("=", 1) for line in (secrets / "kcat.conf").read_text().splitlines())
         return json.loads(sh(checkout / ".build/python/bin/python", checkout / "Tests/Harnesses/RealKafka/records", json.dumps(settings), *words,
                              cwd=None if server else secrets))

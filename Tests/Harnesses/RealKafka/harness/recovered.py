@@ -5,6 +5,7 @@ from .checks import expect, expect_match
 from .connected import ConnectedWorkstation
 from .lab import Lab
 from .machine import Machine
+from .procedures import writing
 from .runner import scenario
 
 
@@ -43,11 +44,26 @@ def bring_two_back(lab: Lab, user: ConnectedWorkstation) -> None:
     for machine in failed:
         machine.kill()
     expect_match(user.shell("./output/orders/cluster.sh status", status=1), r"^2 .* no answer\n[\s\S]*^3 .* no answer$", "the status")
-    user.run("recover", "terminate-failed")
+    user.shell(f"FAILED='2 3'\n{manual.block('docs/recover.md', 'terminate-failed')}")
     with user.followed():
         expect_match(user.run("recover", "launch-missing"), "^All brokers are up", "the launch")
         expect_recovery(lab, user)
     expect(third.out(start_time), started, "the third broker's start time")
+
+
+@scenario("tutorial-lost-volume", "the manual's steps terminate the instance of a failed volume during writes, and its successor copies all records",
+          after="tutorial-records")
+def replace_volume(lab: Lab, user: ConnectedWorkstation) -> None:
+    old = nodes(lab)[1]
+    volume = old.volumes["data"].id
+    with writing(lab, user):
+        # The node still answers, but without Kafka.
+        old.out("docker kill broker controller; xfs_io -x -c shutdown /data")
+        user.run("recover", "untag-failed")
+        expect_match(user.shell(manual.block("docs/recover.md", "replace-blank"), typed="y\n"), f"terminate {old.instance_id}", "the plan")
+        expect((old in lab.machines, nodes(lab)[1].volumes["data"].id == volume), (False, False), "whether the old instance and its volume are in use")
+    expect_recovery(lab, user)
+    expect({len(in_sync) for _, in_sync in user.client.replicas("payments")}, {3}, "the in-sync replicas")
 
 
 @scenario("tutorial-election", "the last in-sync replica loses its volume; its next instance waits, and starts after `elect-leaders`", after="tutorial-records")

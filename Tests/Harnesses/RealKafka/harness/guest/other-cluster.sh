@@ -1,0 +1,13 @@
+#!/bin/bash
+# A single KRaft broker that owes nothing to this project, and needs a login.
+# Usage: other-cluster.sh HOST_NAME RELEASE
+set -eu
+systemctl start docker
+docker run -d --name broker -p 9092:9092 -e CLUSTER_ID=b3RoZXItY2x1c3Rlci0wMQ -e KAFKA_NODE_ID=1 -e KAFKA_PROCESS_ROLES=broker,controller \
+  -e KAFKA_CONTROLLER_QUORUM_VOTERS=1@localhost:9093 -e KAFKA_CONTROLLER_LISTENER_NAMES=CONTROLLER -e KAFKA_INTER_BROKER_LISTENER_NAME=OWN \
+  -e KAFKA_LISTENERS=CLIENT://0.0.0.0:9092,OWN://localhost:29092,CONTROLLER://localhost:9093 \
+  -e "KAFKA_ADVERTISED_LISTENERS=CLIENT://$1:9092,OWN://localhost:29092" \
+  -e KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=CLIENT:SASL_PLAINTEXT,OWN:PLAINTEXT,CONTROLLER:PLAINTEXT -e KAFKA_SASL_ENABLED_MECHANISMS=PLAIN \
+  -e 'KAFKA_LISTENER_NAME_CLIENT_PLAIN_SASL_JAAS_CONFIG=org.apache.kafka.common.security.plain.PlainLoginModule required user_mover="other-secret";' \
+  -e KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1 -e KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR=1 -e KAFKA_TRANSACTION_STATE_LOG_MIN_ISR=1 \
+  -e KAFKA_AUTO_CREATE_TOPICS_ENABLE=false "confluentinc/cp-kafka:$2"
