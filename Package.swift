@@ -113,7 +113,7 @@ let package = Package(
       name: "TestSupport",
       dependencies: rendering + ["CSpawn", "Profile"],
       path: "Tests/TestSupport",
-      exclude: ["CSpawn", "ReleaseParser.java", "release_parser.py"]
+      exclude: ["CSpawn", "ReleaseParser.java", "merge_edit.py", "release_parser.py"]
     ),
     .testTarget(name: "TextTests", dependencies: ["Text", "TestSupport"]),
     .testTarget(name: "DiagnosticsTests", dependencies: text + ["TestSupport"]),
@@ -140,7 +140,7 @@ let package = Package(
     .testTarget(
       name: "OperationsTests",
       dependencies: rendering + ["kafka-cloud-init", "TestSupport"],
-      exclude: ["check_scripts.py", "evidence.sh", "shared-account.sh", "stop.sh", "tunnel.sh"]
+      exclude: ["check_scripts.py", "evidence.sh", "procedures.sh", "shared-account.sh", "stop.sh", "tunnel.sh"]
     ),
     .testTarget(
       name: "PagesTests",

@@ -13,34 +13,41 @@ import Testing
   }
 
   /// Runs a script as `run` does, but with the cluster `shop` already up, in the account `$AWS_ACCESS_KEY_ID`.
-  ///
-  /// Only the first test with a profile launches it. The others get a copy of its files and of its account.
   func runLaunched(_ script: String, _ form: String = "launch-template", _ more: String = "") throws -> Outcome {
     let launch = """
-      export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount())
-      copy_account() { curl --silent --show-error --fail "$AWS_ENDPOINT_URL/copy-account/$1/$2"; }
-      launched=$LOCAL_AWS/launched-$(cksum < cluster.yaml | tr -d ' ')
-      {
-        flock 8
-        if [ ! -d "$launched" ]; then
-          \(findRegion) > region
-          \(form == "launch-template" ? "touch lab/no-claim" : "")
-          draw
-          cluster launch > /dev/null
-          echo $AWS_ACCESS_KEY_ID \(LocalAWS.newAccount()) > accounts
-          copy_account $(< accounts)
-          rm lab/{all,calls,said}
-          cp -a . "$launched"
-        else
-          cp -a "$launched"/. .
-          read -r first kept < accounts
-          copy_account $kept $AWS_ACCESS_KEY_ID
-          sed -i s/$first/$AWS_ACCESS_KEY_ID/ output/shop/launched-in
-          . ./region
-        fi
-      } 8> "$launched.lock"
+      \(findRegion) > region
+      \(form == "launch-template" ? "touch lab/no-claim" : "")
+      draw
+      cluster launch > /dev/null
       """
-    return try run(after: launch, script, "shop", "delivery: [\(form)]\n\(more)")
+    let preparation = Self.launchOnce(as: "$(cksum < cluster.yaml | tr -d ' ')", launch) + "\n. ./region"
+    return try run(after: preparation, script, "shop", "delivery: [\(form)]\n\(more)")
+  }
+
+  /// Shell text that launches a cluster in a new account.
+  ///
+  /// Only the first test with this key runs the commands. The others get a copy of its files and of its account.
+  static func launchOnce(as key: String, _ commands: String) -> String {
+    """
+    export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount())
+    copy_account() { curl --silent --show-error --fail "$AWS_ENDPOINT_URL/copy-account/$1/$2"; }
+    launched=$LOCAL_AWS/launched-\(key)
+    {
+      flock 8
+      if [ ! -d "$launched" ]; then
+        \(commands)
+        echo $AWS_ACCESS_KEY_ID \(LocalAWS.newAccount()) > accounts
+        copy_account $(< accounts)
+        rm lab/{all,calls,said}
+        cp -a . "$launched"
+      else
+        cp -a "$launched"/. .
+        read -r first kept < accounts
+        copy_account $kept $AWS_ACCESS_KEY_ID
+        sed -i s/$first/$AWS_ACCESS_KEY_ID/ output/$CLUSTER/launched-in
+      fi
+    } 8> "$launched.lock"
+    """
   }
 
   private func run(after preparation: String, _ script: String, _ name: String, _ more: String) throws -> Outcome {

@@ -2,14 +2,14 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The manual's procedures, run from its own commands.
+/// The manual's procedures that `ProcedureTable` doesn't have, run from their own commands.
 extension ClusterScriptTests {
   /// `manual PAGE NAME` runs a code block, and answers its questions with yes.
   ///
-  /// `EDIT` is a sed command for the code, and `ANSWER` another answer.
+  /// `EDIT` is a sed command for the code.
   private static let manual = #"""
     kafka-cloud-init() { if [ $1 = render ]; then draw "${@:3}"; else "$PROGRAM" $1 cluster.yaml "${@:3}" || [ $1 = diff ]; fi; }
-    ./output/shop/cluster.sh() { output/shop/cluster.sh "$@" 2>> lab/said < <(yes "${ANSWER:-y}"); }
+    ./output/shop/cluster.sh() { output/shop/cluster.sh "$@" 2>> lab/said < <(yes); }
     manual() {
       local commands
       commands=$(sed -n "/ name=$2\$/,/\`\`\`\$/{/\`\`\`/!p}" '\#(Scratch.checkout.path)'/docs/$1.md | sed "s/orders/shop/g; s/us-east-1/ap-northeast-2/g; ${EDIT-}")
@@ -105,6 +105,7 @@ extension ClusterScriptTests {
       draw --set nodes.count=1 --set 'nodes.zones=[ap-northeast-2a]'
       cluster launch > /dev/null
       for brokers in 1 3 3; do draw; seq $brokers > lab/brokers; cluster roll --yes > /dev/null; done
+      [ "$(grep -c 'final step of the growth, run output/shop/cluster.sh replace 1.*keeps its host name' lab/said)" = 1 ]
       mv output/shop lost
       manual recover repeat-growth
       diff -r -x cluster.json -x cluster.sh -x launched-in -x iam lost output/shop
@@ -112,49 +113,6 @@ extension ClusterScriptTests {
       "shop"
     )
     #expect(outcome.status == 0 && outcome.output == Self.upToDate, "\(outcome)")
-  }
-
-  @Test(.enabled(if: hasAWS, missingAWS))
-  func `a cluster is changed, enlarged, reduced, repaired, moved, restored and deleted as the manual says`() throws {
-    let outcome = try runLaunched(
-      """
-      \(Self.manual)
-      \(Self.snapshots)
-      last() { manual "$@" > printed && tail -n 1 printed | cut -d . -f 1 | masked; }
-      rm -r output
-      last recover render-again
-      sed -i '$a broker: {log.retention.hours: 72}' cluster.yaml
-      last cluster-sh roll
-      sed -i 's/count: 3/count: 4/' cluster.yaml && seq 4 > lab/brokers
-      manual change add-brokers > /dev/null
-      EDIT=s/,5,6// last change spread
-      rm lab/moving
-      manual change empty-broker > /dev/null
-      sed -i 's/count: 4/count: 3/' cluster.yaml && seq 3 > lab/brokers && rm -r output/shop/broker-4 && draw
-      cluster launch | cut -d . -f 1
-      aws ec2 terminate-instances --instance-ids $(tagged describe-instances Name=tag:kafka-broker-id,Values=4 --query 'Reservations[].Instances[].InstanceId') > /dev/null
-      aws ec2 delete-volume --volume-id $(tagged describe-volumes Name=tag:kafka-broker-id,Values=4 Name=status,Values=available --query 'Volumes[].VolumeId')
-      cluster replace 2
-      sed -i 's/ap-northeast-2b/ap-northeast-2a/' cluster.yaml
-      last recover relocate | cut -d , -f 1
-      back_up 2026-12-21T03:00
-      manual recover restore > /dev/null
-      has 2026-12-21T03:00
-      ANSWER=shop last recover delete
-      """
-    )
-    #expect(
-      outcome.output == """
-        All brokers are up to date
-        All brokers are up to date
-        All partitions are on brokers 1,2,3,4, and the throttle is removed
-        All brokers are up
-        These volumes hold the previous data
-        Deleted shop
-
-        """,
-      "\(outcome.errors)"
-    )
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))

@@ -16,16 +16,6 @@ import Testing
     "secured": all, "draft": [],
   ]
 
-  private static let merge = """
-    import sys, yaml
-    def merged(old, new):
-        return old | {key: merged(old.get(key), new[key]) for key in new} if isinstance(old, dict) and isinstance(new, dict) and new else new
-    # In YAML 1.2, `on` is a string.
-    del yaml.SafeLoader.yaml_implicit_resolvers["o"]
-    profile = merged(yaml.safe_load(open(sys.argv[1])), yaml.safe_load(sys.stdin))
-    yaml.safe_dump(profile, open(sys.argv[1], "w"), sort_keys=False)
-    """
-
   private func name(of target: String) -> String { target == "tutorial" ? "orders" : target }
 
   private func running(_ target: String, isSecured: Bool) throws -> Scratch {
@@ -51,7 +41,7 @@ import Testing
 
   private func render(_ edit: String, of cluster: String, in scratch: Scratch) throws -> String {
     let merging = try scratch.execute(
-      ["/usr/bin/python3", "-c", Self.merge, "profiles/\(cluster).yaml"],
+      ["/usr/bin/python3", "\(Scratch.checkout.path)/Tests/TestSupport/merge_edit.py", "profiles/\(cluster).yaml"],
       input: Data(edit.utf8)
     )
     try #require(merging.status == 0, "\(merging.errors)")

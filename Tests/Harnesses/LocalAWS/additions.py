@@ -11,6 +11,7 @@ from moto.core.exceptions import ServiceException
 from moto.core.responses import ActionResult
 from moto.ec2.exceptions import EC2ClientError
 from moto.ec2.models.instances import InstanceBackend
+from moto.ec2.responses.elastic_block_store import ElasticBlockStore
 from moto.ec2.responses.instances import InstanceResponse
 from moto.ec2.utils import parse_user_data
 
@@ -22,6 +23,8 @@ def install() -> None:
     InstanceBackend.modify_instance_attribute = editing_user_data(InstanceBackend.modify_instance_attribute)
     InstanceResponse.create_replace_root_volume_task = create_replace_root_volume_task
     InstanceResponse.describe_replace_root_volume_tasks = describe_replace_root_volume_tasks
+    ElasticBlockStore.describe_volume_status = describe_volume_status
+    ElasticBlockStore.enable_volume_io = enable_volume_io
 
 
 def storing_maintenance_policy(call: Callable) -> Callable:
@@ -77,6 +80,18 @@ def create_replace_root_volume_task(self: InstanceResponse) -> ActionResult:
 def describe_replace_root_volume_tasks(self: InstanceResponse) -> ActionResult:
     wanted, tasks = self._get_param("ReplaceRootVolumeTaskIds"), vars(self.ec2_backend).get("root_volume_tasks", [])
     return ActionResult({"ReplaceRootVolumeTasks": [task for task in tasks if not wanted or task["ReplaceRootVolumeTaskId"] in wanted]})
+
+
+def describe_volume_status(self: ElasticBlockStore) -> ActionResult:
+    """Every volume is impaired, with its I/O disabled (EC2 API reference, DescribeVolumeStatus)."""
+    return ActionResult({"VolumeStatuses": [
+        {"VolumeId": self.ec2_backend.get_volume(id).id, "VolumeStatus": {"Status": "impaired"}, "Actions": [{"Code": "enable-volume-io"}]}
+        for id in self._get_param("VolumeIds")]})
+
+
+def enable_volume_io(self: ElasticBlockStore) -> ActionResult:
+    self.ec2_backend.get_volume(self._get_param("VolumeId"))
+    return ActionResult({})
 
 
 class StackAlarm(CloudFormationModel):
