@@ -9,6 +9,9 @@ kafka-cloud-init() { "$PROGRAM" "$@" 2>> lab/said; }
 cluster.sh() { "output/$CLUSTER/cluster.sh" "$@" 2>> lab/said < <(yes "${ANSWER:-y}") | tee -a lab/said; }
 ./output/orders/cluster.sh() { cluster.sh "$@"; }
 ./output/kraft-prod/cluster.sh() { cluster.sh "$@"; }
+# cluster.sh asks for this machine's public address before it opens SSH.
+curl() { if [[ $* = *checkip* ]]; then echo 203.0.113.7; else command curl "$@"; fi; }
+export -f curl
 query() { aws "${@:2}" --output text --query "$1"; }
 fail() { echo "$*" >&2 && exit 1; }
 # `set -e` ignores the status of `! COMMAND`.
