@@ -36,7 +36,10 @@ enum Manual {
     "`OutOfMemoryError`, `Cannot allocate memory`, exit code 137": ["oom", "out of memory"],
     "Add a user": ["acl", "add acl", "grant", "authorization", "access control"],
     "Restart a broker": ["reboot"],
-    "More brokers": ["scale", "scaling", "scale out", "scaling out", "add broker", "add node", "expand"],
+    "More brokers": [
+      "scale", "scaling", "scale out", "scaling out", "horizontal scaling", "add broker", "add a broker", "add node",
+      "expand",
+    ],
     "Fewer brokers": [
       "scale in", "scale down", "scaling in", "scaling down", "shrink", "downsize", "decommission", "remove broker",
       "remove a broker", "remove node",
@@ -44,13 +47,19 @@ enum Manual {
     "Change the instance type or other EC2 settings": ["scale up", "scaling up", "vertical scaling"],
     "Uneven load: one broker does all the work": [
       "rebalance", "rebalancing", "rebalance partitions", "reassign", "reassignment", "reassign partitions", "balance",
+      "rebalancing partitions", "partition reassignment", "move partitions",
     ],
-    "Client certificates": ["mtls", "mutual tls", "two-way tls", "client cert", "client authentication"],
-    "Find drift": ["drift", "drift detection", "out of sync", "manual change"],
+    "Client certificates": [
+      "mtls", "mutual tls", "two-way tls", "client cert", "client authentication", "mutual authentication",
+    ],
+    "Find drift": ["drift", "drift detection", "configuration drift", "out of sync", "manual change"],
     "If a node is compromised": [
       "compromise", "break-in", "breach", "hacked", "intrusion", "intruder", "attack", "security incident",
+      "security breach",
     ],
     "One broker": ["quickstart", "quick start"],
+    "The data volume is lost": ["lost volume", "failed volume", "volume failed"],
+    "`TopicAuthorizationException`, `GroupAuthorizationException`": ["not authorized", "unauthorized"],
     "A lost majority": ["two brokers down", "brokers down"],
     "Restore one topic": ["deleted topic", "topic deleted", "deleted a topic", "lost topic", "undelete"],
     "Take over a hand-made broker": ["adopt", "existing", "import", "takeover"],

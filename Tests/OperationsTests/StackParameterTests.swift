@@ -11,6 +11,7 @@ import Testing
     let outcome = try Scratch().shell(
       """
       set -euo pipefail
+      VPC=''
       for part in stack-parameters vpc; do . \(Scratch.checkout.path)/Sources/Operate/Operations/Commands/*/$part.sh; done
       INSTANCES='' DATA_VOLUMES=''
       first() { sed -n 1p; }

@@ -83,7 +83,7 @@ import Testing
     ("ordering", "Records are duplicated or out of order"), ("mirror-maker", "Copy topics from another Kafka"),
     ("scale in", "Fewer brokers"), ("scale down", "Fewer brokers"), ("scaling", "More brokers"),
     ("rebalance", "Uneven load: one broker does all the work"), ("mTLS", "Client certificates"),
-    ("drift", "Find drift"),
+    ("drift", "Find drift"), ("lost volume", "The data volume is lost"),
     ("compromised", "If a node is compromised"), ("break-in", "If a node is compromised"), ("quickstart", "One broker"),
     ("SECURITY.md", "Security"), ("security", "Secure a cluster"),
   ])

@@ -216,26 +216,31 @@ def other_cluster(lab: Lab, user: MovingWorkstation) -> tuple[Machine, dict[str,
                      "sasl.username": "mover", "sasl.password": "other-secret"}
 
 
+def topics_and_acls(user: MovingWorkstation) -> list[str]:
+    """Kafka lists ACLs in no fixed order."""
+    return sorted((tool(user, "kafka-topics --list") + tool(user, "kafka-acls --list")).splitlines())
+
+
 @scenario("move-out", "topics are copied to another Kafka that needs a login, during writes; their consumers skip nothing, and the originals stay",
           after="mirror-target")
 def move_out(lab: Lab, user: MovingWorkstation) -> None:
     node, (machine, other) = first_node(user), other_cluster(lab, user)
-    for topic in ("invoices", "customers"):
+    for topic in ("shipments", "carriers"):
         tool(user, f"kafka-topics --create --topic {topic} --partitions 3")
-    user.kafka(None, "write", "invoices", 1, "plain", "committed", "aborted")
-    user.kafka(None, "write", "customers", 0, "plain")
-    consumed = user.kafka(None, "read", "invoices", "billing", 150)
-    topics, acls = tool(user, "kafka-topics --list"), tool(user, "kafka-acls --list")
-    user.values = {"other-kafka.example.internal": OTHER_HOST, "REPLICAS=3": "REPLICAS=1"}
+    user.kafka(None, "write", "shipments", 1, "plain", "committed", "aborted")
+    user.kafka(None, "write", "carriers", 0, "plain")
+    consumed = user.kafka(None, "read", "shipments", "shipping", 150)
+    before = topics_and_acls(user)
+    user.values = {"other-kafka.example.internal": OTHER_HOST, "REPLICAS=3": "REPLICAS=1", "invoices,customers": "shipments,carriers"}
     user.paste("move", "out-variables", on=node)
     login = 'sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="mover" password="other-secret";'
     user.on_node(node, f"printf '%s\\n' security.protocol=SASL_PLAINTEXT sasl.mechanism=PLAIN '{login}' > /root/mirror/new.properties")
-    with writing_without_error(lab, user.client, "invoices"):
+    with writing_without_error(lab, user.client, "shipments"):
         user.paste("move", "out-user", on=node)
         expect(len(set(re.findall(r"Cluster ID: (\S+)", user.paste("move", "out-check", on=node)))), 2, "the number of cluster ids")
         user.paste("move", "out-timestamps", "settings", "out-logins", "start", on=node)
         checks.wait_until(lambda: "copied" in user.paste("move", "out-progress", on=node), 600, lambda: node.out("docker logs mirror")[-3000:])
-    consumed += user.kafka(None, "read", "invoices", "billing")
+    consumed += user.kafka(None, "read", "shipments", "shipping")
     stopped = time.monotonic()
     stored = "".join(user.kafka(other, "read", "mm2-configs.out1.internal")) + node.out("docker logs mirror 2>&1; docker inspect mirror")
     passwords = re.findall('password="(.*)"', node.out("cat /root/mirror/{out1,new}.properties"))
@@ -244,16 +249,16 @@ def move_out(lab: Lab, user: MovingWorkstation) -> None:
     progress = user.paste("move", "out-progress", on=node)
     expect_same(re.findall(r"(\S+) copied", progress), re.findall(r"(\S+) end", progress), "the progress")
     expect(re.findall(".*ERROR.*", node.out("docker logs mirror 2>&1")), [], "MirrorMaker's errors")
-    expect_match(user.paste("move", "out-compare", on=node), r"^customers: 900 old, 900 new\ninvoices: (\d{4}) old, \1 new\n[\s\S]*^billing +invoices", "the counts")
+    expect_match(user.paste("move", "out-compare", on=node), r"^carriers: 900 old, 900 new\nshipments: (\d{4}) old, \1 new\n[\s\S]*^shipping +shipments", "the counts")
     user.paste("move", "out-remove", "out-remove-user", on=node)
 
-    expect((tool(user, "kafka-topics --list"), tool(user, "kafka-acls --list")), (topics, acls), "the topics and ACLs of the source")
-    for topic in ("customers", "invoices"):
+    expect(topics_and_acls(user), before, "the topics and ACLs of the source")
+    for topic in ("carriers", "shipments"):
         records = user.kafka(None, "read", topic)
         expect_same(user.kafka(other, "read", topic), records, topic)
-    expect_same(sorted(consumed + user.kafka(other, "read", "invoices", "billing")), sorted(records), "what the consumer group has read")
+    expect_same(sorted(consumed + user.kafka(other, "read", "shipments", "shipping")), sorted(records), "what the consumer group has read")
     lab.note(f"all {len(records)} records are equal, and the group has read each once")
-    tool(user, "kafka-topics --delete --topic 'invoices|customers'")
+    tool(user, "kafka-topics --delete --topic 'shipments|carriers'")
     machine.kill()
     lab.machines.remove(machine)
 
