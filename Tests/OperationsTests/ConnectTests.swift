@@ -152,10 +152,11 @@ import Testing
     )
     let lines = outcome.output.split(separator: "\n")
     #expect(
-      lines.allSatisfy { $0.hasPrefix("spring.kafka.") } && lines.count { $0.contains(".schema.registry.ssl.") } == 5
+      lines.allSatisfy { $0.hasPrefix("spring.kafka.") } && lines.count { $0.contains(".schema.registry.ssl.") } == 6
     )
     for text in [
       "password=\"secret\"", "url=https://kafka.internal:8085", ".http.connect.timeout.ms=", "idempotence=true",
+      "schema.registry.ssl.endpoint.identification.algorithm=https",
     ] {
       #expect(outcome.output.contains(text))
     }

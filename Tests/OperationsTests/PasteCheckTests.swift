@@ -1,3 +1,4 @@
+import Foundation
 import TestSupport
 import Testing
 
@@ -115,5 +116,40 @@ import Testing
       """
     )
     #expect(lines == ["1"])
+  }
+
+  @Test func `optional metadata tokens are reported for the template and the instance, despite a hop limit of 1`()
+    throws
+  {
+    let lines = try linesInNewAccount(
+      """
+      draw_group; cluster prepare
+      sed -i 's/IMDSv2 required/IMDSv2 optional/' output/orders/README.md
+      console output/orders < log
+      cluster prepare; said 'V2 only|does not require metadata tokens'
+      follow 'ec2 modify-instance-metadata'
+      edit_template orders-brokers 'del(.MetadataOptions.HttpTokens)'
+      cluster prepare; said 'V2 only|does not require metadata tokens'
+      edit_template orders-brokers '.MetadataOptions.HttpTokens = "required"'
+      cluster prepare; said '^(Warning|Error|Prepared)'
+      """
+    )
+    #expect(lines == ["V2 only", "does not require metadata tokens", "V2 only", "Prepared"])
+  }
+
+  @Test(arguments: [
+    ("balanced-only", false), ("balanced-best-effort", true), ("reservations-then-balanced", true), ("None", false),
+  ])
+  func `every zone distribution that can leave the volume's zone is reported`(strategy: String, isReported: Bool) throws
+  {
+    let outcome = try Scratch().shell(
+      """
+      . '\(Scratch.checkout.path)/Sources/Operate/Operations/Commands/Checks/paste.sh'
+      or_skip() { printf '%s\\t' 3 3 EC2 66 100 subnet-1,subnet-2 \(strategy) AZRebalance; }
+      nodes() { seq 3; }; has_shared_template() { :; }; review_subnets() { :; }; report_warning() { echo "$*"; }
+      IDENTITY=volume review_group orders-brokers
+      """
+    )
+    #expect(outcome.output.contains("Balanced only") == isReported && outcome.errors.isEmpty, "\(outcome)")
   }
 }

@@ -148,7 +148,7 @@ Spring Boot, in application.properties:
     spring.kafka.producer.properties.acks=all
     spring.kafka.producer.properties.enable.idempotence=true
 
-Python (confluent-kafka):
+Python (confluent-kafka 1.9 or later):
 
     from confluent_kafka import Producer
     config = {
@@ -4774,13 +4774,13 @@ review_template() {
 
 # review_template_version DIRECTORY BROKER TEMPLATE_AND_VERSION
 review_template_version() {
-  local broker=$2 template=$3 row type profile groups tag id_tag broker_tag hop_limit data place wanted
+  local broker=$2 template=$3 row type profile groups tag id_tag broker_tag hop_limit tokens data place wanted
   local tags="TagSpecifications[?ResourceType=='instance'].Tags[] | [?Key=="
   row=$(describe_template $template "[LaunchTemplateName, LaunchTemplateData.[InstanceType, IamInstanceProfile.Name || IamInstanceProfile.Arn,
     join(',', SecurityGroupIds || NetworkInterfaces[0].Groups || ['None']), $tags'kafka-cluster'] | [0].Value, $tags'kafka-cluster-id'] | [0].Value,
-    $tags'kafka-broker-id'] | [0].Value, MetadataOptions.HttpPutResponseHopLimit, UserData]]" | tr '\n' '\t')
+    $tags'kafka-broker-id'] | [0].Value, MetadataOptions.HttpPutResponseHopLimit, MetadataOptions.HttpTokens, UserData]]" | tr '\n' '\t')
   if [ -z "$row" ]; then return; fi
-  IFS=$'\t' read -r template type profile groups tag id_tag broker_tag hop_limit data <<< "$row"
+  IFS=$'\t' read -r template type profile groups tag id_tag broker_tag hop_limit tokens data <<< "$row"
   place="in a new version of the launch template $template,"
   [ "$(decode_user_data <<< "$data" | tr -d '\r')" = "$(< "$1/user-data.yaml")" ] ||
     report_warning "$place paste ${self%/*}/$1/$USER_DATA_FILE. It has other user-data."
@@ -4792,13 +4792,18 @@ review_template_version() {
   [[ -z $wanted || ${profile##*/} = "$wanted" ]] || report_warning "$place select $wanted as the instance profile."
   # Without a value, Amazon Linux 2023 gets 2 (EC2 API reference, RegisterImage: ImdsSupport).
   ((${hop_limit/None/2} <= $(rendered_hop_limit))) || report_warning "$place set the metadata response hop limit to $(rendered_hop_limit). $HOP_LIMIT_RISK"
+  # Without a value, the account's default and then the AMI decide (Amazon EC2 user guide, "Order of precedence for instance metadata options").
+  [ "$tokens" = required ] || report_warning "$place select the metadata version \"V2 only (token required)\". $TOKEN_RISK"
   # A single instance can get its security group at launch.
   if [[ $NEEDS_OWN_GROUP$(instances id group!=None) && $(missing_security_groups "$groups") ]]; then
     report_warning "$place select $(missing_security_groups "$groups") as a security group."
   fi
 }
 
-HOP_LIMIT_RISK="With a higher one, every container can use the instance role${AUTHORITY_PARAMETER:+, and read the key of the CA}."
+ROLE_RISK="every container can use the instance role${AUTHORITY_PARAMETER:+, and read the key of the CA}"
+HOP_LIMIT_RISK="With a higher one, $ROLE_RISK."
+# The hop limit applies only to the request for a token (EC2 API reference, InstanceMetadataOptionsRequest).
+TOKEN_RISK="If tokens are optional, $ROLE_RISK, whatever the hop limit."
 rendered_hop_limit() { sed -n 's/.*"HttpPutResponseHopLimit": \([0-9]*\).*/\1/p' broker*/launch-template.json | sort -n | tail -n 1; }
 
 # missing_security_groups GROUPS
@@ -4818,7 +4823,7 @@ review_group() {
   wanted=$(((size - 1) * 100 / size))
   [ "$least $most" = "$wanted 100" ] || report_warning "$place set the instance maintenance policy \"Terminate and launch\", with $wanted% to 100%" \
     "healthy. A replacement must wait for its volume, one at a time. An AWS CLI from before 2024 cannot read this setting."
-  if [[ $distribution = balanced-best-effort && $subnets = *,* ]] && has_shared_template; then
+  if [[ $distribution != balanced-only && $distribution != None && $subnets = *,* ]] && has_shared_template; then
     report_warning "$place set the Availability Zone distribution \"Balanced only\". Otherwise a replacement can start in a zone without a free volume."
   fi
   review_subnets "$place" "$subnets" "$(nodes broker "broker=$brokers")"
@@ -4868,13 +4873,15 @@ lacks_volume_in_zone() {
   fi
 }
 
-# review_role INSTANCE BROKER USER_DATA: neither repair needs a new instance, because the node retries its steps.
+# review_role INSTANCE BROKER USER_DATA: no repair needs a new instance, because the node retries its steps.
 review_role() {
-  local row profile hop_limit wanted report=report_warning
+  local row profile hop_limit tokens wanted report=report_warning
   row=$(aws ec2 describe-instances --filters "Name=instance-id,Values=$1" Name=instance-state-name,Values=running \
-    --query 'Reservations[].Instances[].[IamInstanceProfile.Arn, MetadataOptions.HttpPutResponseHopLimit]')
+    --query 'Reservations[].Instances[].[IamInstanceProfile.Arn, MetadataOptions.HttpPutResponseHopLimit, MetadataOptions.HttpTokens]')
   if [ -z "$row" ]; then return; fi
-  read -r profile hop_limit <<< "$row"
+  read -r profile hop_limit tokens <<< "$row"
+  [ "$tokens" != optional ] || report_warning "$1 does not require metadata tokens (IMDSv2). $TOKEN_RISK Run:" \
+    "aws ec2 modify-instance-metadata-options --region $REGION --instance-id $1 --http-tokens required --http-endpoint enabled"
   ((${hop_limit/None/1} <= $(rendered_hop_limit))) || report_warning "$1 has a metadata hop limit above $(rendered_hop_limit). $HOP_LIMIT_RISK Run:" \
     "aws ec2 modify-instance-metadata-options --region $REGION --instance-id $1 --http-put-response-hop-limit $(rendered_hop_limit)"
   wanted=$(rendered_profile "$(node "${2/None/${BROKERS%% *}}" directory)")

@@ -78,7 +78,7 @@ enum ClientExamples {
         "Spring Boot, in application.properties",
         hasFiles ? ["spring.config.import=file:spring.properties"] : springSettings(of: cluster)
       ),
-      ("Python (confluent-kafka)", python),
+      ("Python (confluent-kafka \(ApplicationSettings.oldestLibrdkafka) or later)", python),
       (
         "Node.js (@confluentinc/kafka-javascript)",
         [
@@ -145,7 +145,11 @@ enum ClientExamples {
   }
 
   private static func javaRegistry(of cluster: Cluster) -> [ApplicationSettings.Setting] {
-    registryURLs(of: cluster).map { [("schema.registry.url", $0)] + ApplicationSettings.javaRegistry } ?? []
+    guard let urls = registryURLs(of: cluster) else { return [] }
+    // Without this, a client with its own trust store accepts any host name (CachedSchemaRegistryClient.java of
+    // github.com/confluentinc/schema-registry).
+    let hostCheck = cluster.isFullySecured ? [("schema.registry.ssl.endpoint.identification.algorithm", "https")] : []
+    return [("schema.registry.url", urls)] + ApplicationSettings.javaRegistry + hostCheck
   }
 
   private static func javaLines(_ settings: [ApplicationSettings.Setting]) -> [String] {

@@ -62,7 +62,7 @@ Spring Boot, in application.properties:
     spring.kafka.producer.properties.acks=all
     spring.kafka.producer.properties.enable.idempotence=true
 
-Python (confluent-kafka):
+Python (confluent-kafka 1.9 or later):
 
     from confluent_kafka import Producer
     config = {

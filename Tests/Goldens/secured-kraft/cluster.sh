@@ -65,7 +65,7 @@ Spring Boot, in application.properties:
 
     spring.config.import=file:spring.properties
 
-Python (confluent-kafka):
+Python (confluent-kafka 1.9 or later):
 
     from confluent_kafka import Producer
     config = dict(line.strip().split("=", 1) for line in open("kcat.conf"))
@@ -94,6 +94,7 @@ Avro in Java (kafka-avro-serializer, from packages.confluent.io/maven), after th
     config.put("schema.registry.url", "https://kafka-1.example.internal:8085,https://kafka-2.example.internal:8085,https://kafka-3.example.internal:8085");
     config.put("http.connect.timeout.ms", "3000");
     config.put("http.read.timeout.ms", "15000");
+    config.put("schema.registry.ssl.endpoint.identification.algorithm", "https");
     config.put("schema.registry.ssl.truststore.type", "PEM");
     config.put("schema.registry.ssl.truststore.location", "ca.pem");
     config.put("schema.registry.ssl.keystore.type", "PEM");
@@ -136,6 +137,7 @@ spring.kafka.properties.metadata.max.age.ms=10000
 spring.kafka.properties.schema.registry.url=https://kafka-1.example.internal:8085,https://kafka-2.example.internal:8085,https://kafka-3.example.internal:8085
 spring.kafka.properties.http.connect.timeout.ms=3000
 spring.kafka.properties.http.read.timeout.ms=15000
+spring.kafka.properties.schema.registry.ssl.endpoint.identification.algorithm=https
 spring.kafka.producer.properties.acks=all
 spring.kafka.producer.properties.enable.idempotence=true'
 CLIENT_USERS='client first'

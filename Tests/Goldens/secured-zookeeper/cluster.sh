@@ -54,7 +54,7 @@ Spring Boot, in application.properties:
 
     spring.config.import=file:spring.properties
 
-Python (confluent-kafka):
+Python (confluent-kafka 1.9 or later):
 
     from confluent_kafka import Producer
     config = dict(line.strip().split("=", 1) for line in open("kcat.conf"))

@@ -20,6 +20,8 @@ package enum ApplicationSettings {
     ("topic.metadata.refresh.interval.ms", "10000"), ("metadata.max.age.ms", "900000"),
     ("socket.keepalive.enable", "true"),
   ]
+  /// The first version with `socket.connection.setup.timeout.ms` (CHANGELOG.md of librdkafka).
+  package static let oldestLibrdkafka: String = "1.9"
   package static let librdkafkaProducer: [Setting] = javaProducer + [("request.timeout.ms", "10000")]
 
   package static let javaRegistry: [Setting] = [("http.connect.timeout.ms", "3000"), ("http.read.timeout.ms", "15000")]

@@ -31,6 +31,7 @@ enum ComposeRules {
     SecretVariableRule(),
     PlaceholderRule(),
     BrokerAddressRule(),
+    ClientProtocolRule(),
     ConnectWorkerRule(),
     CustomHeapRule(),
     ReplacedListRule(),

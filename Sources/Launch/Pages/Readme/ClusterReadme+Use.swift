@@ -58,7 +58,7 @@ extension ClusterReadme {
     | Client | Settings | Also in producers |
     | --- | --- | --- |
     | Java | \(list(ApplicationSettings.java)) | \(list(ApplicationSettings.javaProducer)) |
-    | librdkafka | \(list(ApplicationSettings.librdkafka)) | \(list(ApplicationSettings.librdkafkaProducer)) |
+    | librdkafka \(ApplicationSettings.oldestLibrdkafka) or later | \(list(ApplicationSettings.librdkafka)) | \(list(ApplicationSettings.librdkafkaProducer)) |
     """
 
   private static func registries(_ cluster: Cluster) -> String {

@@ -18,6 +18,7 @@ struct ScriptMistake {
   let id: Diagnostic.ID
   let effect: String
   let help: String
+  var severity: Diagnostic.Severity = .warning
   var kinds: [UserText.Kind] = [.early, .late]
   /// The line must match one of these.
   var patterns: [String] = []
@@ -32,10 +33,10 @@ struct ScriptMistake {
   /// Finds the indices of more lines by their words, regardless of the properties above, except the last.
   var search: (UserText) -> [Int] = { _ in [] }
 
-  private static let everywhere: [UserText.Kind] = [.early, .late, .data]
+  static let everywhere: [UserText.Kind] = [.early, .late, .data]
 
   static func all(in cluster: Cluster) -> [ScriptMistake] {
-    disks(of: cluster) + network(of: cluster) + daemons(of: cluster) + others
+    disks(of: cluster) + network(of: cluster) + daemons(of: cluster) + others + interruptions(of: cluster)
   }
 
   static var secret: ScriptMistake {

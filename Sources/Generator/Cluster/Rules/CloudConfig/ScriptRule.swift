@@ -4,7 +4,7 @@ import YAML
 
 extension Diagnostic.ID { static let scriptNotExecutable: Self = .init("script-not-executable") }
 
-/// Warns about each `ScriptMistake` in the user's scripts, commands and files, and about scripts that would not run.
+/// Reports each `ScriptMistake` in the user's scripts, commands and files, and scripts that would not run.
 struct ScriptRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let texts: [UserText] = UserText.all(in: context.cluster)
@@ -20,7 +20,9 @@ struct ScriptRule: Rule {
           }
           return secretSources[key].map { SourceRange(source: $0, line: found.line, column: found.column) } ?? found
         }
-        diagnostics.warning(mistake.id, "this line \(mistake.effect)", at: location, help: mistake.help)
+        diagnostics.append(
+          Diagnostic(mistake.severity, mistake.id, "this line \(mistake.effect)", at: location, help: mistake.help)
+        )
       }
     }
     checkPermissions(in: context.cluster, into: &diagnostics)

@@ -20,6 +20,16 @@ struct ReplicationRiskRule: Rule {
         help: "lower the value to \(copies - 1)"
       )
     }
+    if let setting = context.properties.setting(least), setting.value == 1,
+      min(copies, context.properties.copies("offsets.topic.replication.factor")) > 2
+    {
+      diagnostics.note(
+        .oneCopy,
+        "`broker.\(least)` is 1, so a write with acks=all can be on a single replica, and is lost if that replica's volume fails",
+        at: setting.location,
+        help: "remove the property to use the default of 2, unless writes must continue while two brokers are down"
+      )
+    }
     if context.patterns.count > 1, let setting = context.properties.setting(factor), setting.value == 1 {
       diagnostics.warning(
         .singleCopies,

@@ -47,6 +47,14 @@ struct TopicReplicaRule: Rule {
         at: location,
         help: remedy
       )
+    } else if replicas > 2, least == 1 {
+      diagnostics.note(
+        .oneCopy,
+        "\(has), but its `min.insync.replicas` is 1. A write with acks=all can be on a single replica, and is lost if that replica's volume fails",
+        at: location,
+        help:
+          "set `min.insync.replicas: 2` in the topic's `config`, unless writes must continue while two brokers are down"
+      )
     } else if replicas == 1, !isDefault {
       diagnostics.warning(
         .singleCopies,

@@ -45,18 +45,13 @@ struct SingleReplicaTopicRule: Rule {
     }
   }
 
-  /// In `1>`, the digit is a file descriptor.
+  /// `1>` and `1.5` are other words, and the command may be in a language with `//` comments.
   private func asksForOneReplica(_ command: String) -> Bool {
-    command.bytewise.split(separator: "\n").contains { line in
-      let parts = ShellCommand.withoutComment(line).bytewise.split(
-        separator: "--replication-factor",
-        omittingEmptySubsequences: false
-      )
-      return parts.dropFirst().contains { rest in
-        rest.utf8.drop { " =\"'".utf8.contains($0) }.prefix { $0.isASCIIDigit || $0 == UInt8(ascii: ">") }
-          .elementsEqual("1".utf8)
-      }
+    let words: [String] = command.bytewise.replacing("\t", with: " ").bytewise.split(separator: "\n").flatMap { line in
+      " \(ShellCommand.withoutComment(line))".prefix(before: " //").utf8
+        .split { " \r\\\"'`=,;&|()[]".utf8.contains($0) }.map { String(Substring($0)) }
     }
+    return zip(words, words.dropFirst()).contains { $0 == "--replication-factor" && $1 == "1" }
   }
 
   /// A broker of another cluster has replication factors of its own.
