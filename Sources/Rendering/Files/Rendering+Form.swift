@@ -27,6 +27,14 @@ extension Rendering {
 
   /// Reports what the size limits mean for anyone who reads or deploys the files.
   package func reportPacking(into diagnostics: inout DiagnosticCollector) {
+    reportOmissions(into: &diagnostics)
+    if userData.needsBucket && !newlyNeedsBucket {
+      diagnostics.note(.bucketNeeded, bucketMessage, at: nil, help: Self.bucketAdvice)
+    }
+  }
+
+  /// Names what a reader of the user-data no longer sees.
+  package func reportOmissions(into diagnostics: inout DiagnosticCollector) {
     if packing.uses(.encodedComposeFiles) {
       diagnostics.note(
         .composeFileEncoded,
@@ -35,9 +43,19 @@ extension Rendering {
         help: "`user_data_form: gzip` keeps everything in user-data.yaml readable; you then paste user-data.gz.base64"
       )
     }
-    if userData.needsBucket && !newlyNeedsBucket {
-      diagnostics.note(.bucketNeeded, bucketMessage, at: nil, help: Self.bucketAdvice)
-    }
+    let lines: [(saving: Packing.Saving, name: String)] = [
+      (.noListeners, "the advertised listeners"),
+      (.noAdvice, cluster.claimsVolumes ? "the resources that a node requires" : "the warning about Auto Scaling"),
+      (.noTroubleshooting, "the troubleshooting line"),
+    ]
+    let omitted: [String] = lines.filter { packing.uses($0.saving) }.map(\.name)
+    if omitted.isEmpty { return }
+    diagnostics.note(
+      .headerShortened,
+      "to fit a size limit, the header of the user-data of `\(cluster.name)` omits \(formattedList(omitted))",
+      at: nil,
+      help: "the nodes do the same as with the full header, and the cluster's README has that information"
+    )
   }
 
   /// The encodings in which the user-data is written.

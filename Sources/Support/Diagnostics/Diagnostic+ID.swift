@@ -131,6 +131,7 @@ extension Diagnostic.ID {
   package static let secretsInUserData: Self = .init("secrets-in-user-data")
   package static let userWithoutGroup: Self = .init("user-without-group")
   package static let editedFile: Self = .init("edited-file")
+  package static let headerShortened: Self = .init("header-shortened")
   package static let otherOutput: Self = .init("other-output")
   package static let newCluster: Self = .init("new-cluster")
   package static let noOwnZone: Self = .init("no-own-zone")

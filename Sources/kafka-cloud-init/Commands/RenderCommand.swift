@@ -140,6 +140,7 @@ enum RenderCommand {
     rendering.cluster.reportPlaceholderEmail(into: &run.diagnostics)
     let requested: Encoding? = invocation.value(of: .encoding)
     let encoding = requested ?? nodeGroup.encoding
+    rendering.reportOmissions(into: &run.diagnostics)
     let excess = "the user-data is \(nodeGroup.document.count) bytes, and EC2's limit is \(UserData.limit)"
     if requested == nil && encoding.isCompressed {
       let form: UserDataForm = rendering.packing.form

@@ -212,4 +212,49 @@ import Testing
     let code = try render("kraft-dev", ["cloud_config={write_files: [{path: \(path), content: a}]}"])[0].code
     #expect(code.contains("/dev/stdin /etc/systemd/system/kafka-node.service") && !code.contains("/dev/stdin \(path)"))
   }
+
+  /// What the text of broker 1 shows, in the order of importance, the notes of `render`, and the free bytes.
+  private func shownParts(padding: Int) throws -> (parts: [Bool], notes: String, free: Int)? {
+    let scratch = try Scratch()
+    let outcome = try scratch.run([
+      "render", "prod", "--set", "user_data_form=text", "--set", "nodes.count=1",
+      "--set", "cloud_config={final_message: \(String(repeating: "a", count: padding))}",
+    ])
+    if scratch.exists("output/prod/broker-1/user-data.gz.base64") { return nil }
+    let text = try scratch.read("output/prod/broker-1/user-data.yaml")
+    #expect(text.utf8.count <= 16_384 && text.contains("\n# kafka-cloud-init: broker 1 of prod"))
+    let parts = [
+      "://kafka-1.example.internal:29092", "# For Auto Scaling", "KAFKA_BROKER_ID", "# Troubleshooting",
+    ]
+    return (parts.map(text.contains), outcome.errors, 16_384 - text.utf8.count)
+  }
+
+  @Test func `growing text gives up the least important part first, and a note names it`() throws {
+    let notes = [
+      "the advertised listeners", "the warning about Auto Scaling", "compose file encoded", "troubleshooting line",
+    ]
+    var (padding, seen) = (1, [[Bool]]())
+    while let (parts, said, free) = try shownParts(padding: padding) {
+      #expect(notes.map(said.contains) == parts.map { !$0 }, "\(padding): \(said)")
+      if seen.last != parts { seen.append(parts) }
+      padding += free + 1
+    }
+    #expect(
+      seen == [
+        [true, true, true, true], [true, true, true, false], [true, true, false, true], [true, true, false, false],
+        [true, false, false, false], [false, false, false, false],
+      ]
+    )
+  }
+
+  @Test func `the header names the source of an address that is known only at boot`() throws {
+    let node = try render(
+      "quickstart",
+      ["user_data_form=text", "cloud_config={final_message: \(String(repeating: "a", count: 4300))}"]
+    )[0]
+    #expect(
+      node.readable.contains(/\n# Advertised listeners of broker 1: .*:\/\/<instance metadata local-ipv4>:9092/),
+      "\(node.readable.prefix(400))"
+    )
+  }
 }

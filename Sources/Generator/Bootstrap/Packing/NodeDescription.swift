@@ -10,7 +10,9 @@ package struct NodeDescription: Sendable {
   let cluster: Cluster
   /// The first comment of the user-data, which `cluster.sh` reads.
   let title: String
-  /// The other comments: what must exist before a launch, and where to look after it.
+  /// The comments that stand in for an encoded compose file.
+  let listeners: [String]
+  /// The comments about what must be true before a launch.
   let advice: [String]
   let composeFiles: [NodeFile]
   let environment: NodeEnvironment
@@ -30,6 +32,7 @@ package struct NodeDescription: Sendable {
     let files = NodeFiles(of: nodes, in: cluster)
     self.cluster = cluster
     title = Self.title(of: nodeGroup, launchHash: launchHash, in: cluster)
+    listeners = nodes.map { Self.listeners(of: $0, in: cluster) }
     advice = Self.advice(for: nodeGroup, in: cluster)
     composeFiles = files.composeFiles
     environment = files.environment.naming(bundle)
@@ -49,12 +52,19 @@ package struct NodeDescription: Sendable {
     return "kafka-cloud-init: \(broker), launch \(launchHash)"
   }
 
+  private static func listeners(of rendered: RenderedNode, in cluster: Cluster) -> String {
+    let listeners: String = cluster.instanceMetadataPaths.reduce(rendered.advertisedListeners) { text, path in
+      text.bytewise.replacing(AdvertisedHost.instanceMetadata(path).composeText, with: "<instance metadata \(path)>")
+    }
+    return "Advertised listeners of broker \(rendered.node.id): \(listeners)"
+  }
+
   private static func advice(for nodeGroup: NodeGroup, in cluster: Cluster) -> [String] {
-    var lines = ["Troubleshooting: sudo kafka-node status"]
+    var lines: [String] = []
     if cluster.claimsVolumes {
       lines.append("Requires an existing data volume with the tags \(volumeTags(of: nodeGroup, in: cluster))")
     } else {
-      lines.append("For Auto Scaling, set data.claim and route53, or a new node has no data.")
+      lines.append("For Auto Scaling, set identity: volume and route53: {}, or a new node has no data.")
     }
     if cluster.needsPermissions, let profile = nodeGroup.instanceProfile {
       lines.append("Requires the IAM role of instance profile \(profile).")

@@ -13,8 +13,12 @@ package struct Packing: Sendable {
     /// The settings that the four main commands don't use move to support.sh, and the services' and the user's files are encoded.
     case encodedFiles
     case encodedComposeFiles
-    /// The header leaves its advice to the cluster's README.
-    case shortHeader
+    /// The header lacks the command that shows the node's status.
+    case noTroubleshooting
+    /// The header lacks the warning about Auto Scaling, and the list of what must exist before a launch.
+    case noAdvice
+    /// The header lacks the advertised listeners of an encoded compose file.
+    case noListeners
     /// support.sh is one quoted line, because escaped line breaks compress better than indented lines.
     case oneLineSupport
     /// Zopfli compresses what narrowly misses a limit with zlib.
@@ -22,32 +26,36 @@ package struct Packing: Sendable {
   }
 
   // In the text form, support.sh is always encoded.
-  static let textWithPlainFiles: Packing = Packing(.text, [.compactCode])
-  static let textWithEncodedFiles: Packing = Packing(.text, [.compactCode, .encodedFiles, .zopfli])
-  static let textWithShortHeader: Packing = Packing(.text, [.compactCode, .encodedFiles, .shortHeader, .zopfli])
-  static let textWithEncodedComposeFiles: Packing = Packing(
-    .text,
-    [.compactCode, .encodedFiles, .encodedComposeFiles, .zopfli]
-  )
-  static let smallestText: Packing = Packing(
-    .text,
-    [.compactCode, .encodedFiles, .encodedComposeFiles, .shortHeader, .zopfli]
-  )
+  private static let textWithPlainFiles: Packing = Packing(.text, [.compactCode])
+  private static let textWithEncodedFiles: Packing = textWithPlainFiles.adding(.encodedFiles, .zopfli)
+  private static let textWithEncodedComposeFiles: Packing = textWithEncodedFiles.adding(.encodedComposeFiles)
 
   // In the gzip form, the document is compressed as a whole, and so encodes no file.
-  static let commentedGzip: Packing = Packing(.gzip, [])
-  static let compactGzip: Packing = Packing(.gzip, [.compactCode])
-  static let smallestGzip: Packing = Packing(.gzip, [.compactCode, .oneLineSupport, .shortHeader, .zopfli])
+  private static let commentedGzip: Packing = Packing(.gzip, [])
+  private static let compactGzip: Packing = commentedGzip.adding(.compactCode)
+  private static let denseGzip: Packing = compactGzip.adding(.oneLineSupport, .zopfli)
+  private static let smallestGzip: Packing = denseGzip.adding(.noTroubleshooting, .noAdvice)
 
   /// The last resort.
   package static let smallestBundle: Packing = Packing(.bundle, smallestGzip.savings, bundle: .fullWithMainSteps)
 
   /// The packings of the text form, from the most readable to the smallest.
+  ///
+  /// They give up the troubleshooting line first, then the plain compose file, then the advice, and last the listeners.
   package static let ofText: [Packing] = [
-    textWithPlainFiles, textWithEncodedFiles, textWithShortHeader, textWithEncodedComposeFiles, smallestText,
+    textWithPlainFiles,
+    textWithEncodedFiles,
+    textWithEncodedFiles.adding(.noTroubleshooting),
+    textWithEncodedComposeFiles,
+    textWithEncodedComposeFiles.adding(.noTroubleshooting),
+    textWithEncodedFiles.adding(.noTroubleshooting, .noAdvice),
+    textWithEncodedComposeFiles.adding(.noTroubleshooting, .noAdvice),
+    textWithEncodedComposeFiles.adding(.noTroubleshooting, .noAdvice, .noListeners),
   ]
   /// The packings of the gzip form, from the most readable to the smallest.
-  package static let ofGzip: [Packing] = [commentedGzip, compactGzip, smallestGzip]
+  package static let ofGzip: [Packing] = [
+    commentedGzip, compactGzip, denseGzip, denseGzip.adding(.noTroubleshooting), smallestGzip,
+  ]
 
   /// The packings of the gzip form for what a bundle leaves in the user-data.
   package static func ofBundle(_ content: BundleContent) -> [Packing] {
@@ -65,6 +73,8 @@ package struct Packing: Sendable {
     self.bundle = bundle
   }
 
+  private func adding(_ more: Saving...) -> Packing { Packing(form, savings.union(more), bundle: bundle) }
+
   package func uses(_ saving: Saving) -> Bool { savings.contains(saving) }
 
   /// Whether to try zopfli on user-data that zlib leaves this many bytes over EC2's limit.
@@ -78,7 +88,7 @@ package struct Packing: Sendable {
   /// The packing for a CloudFormation template that has space for this user-data only as gzip.
   package var asGzip: Packing {
     if form != .text { return self }
-    return uses(.shortHeader) ? .smallestGzip : .compactGzip
+    return uses(.noAdvice) ? .smallestGzip : .compactGzip
   }
 
   /// Whether support.sh writes the settings that the four main commands don't use.

@@ -17,8 +17,8 @@ package struct UserData: Sendable {
   package init(of node: NodeDescription, code: CodeLayout, packedAs packing: Packing) {
     let withZlib = UserData(of: node, code: code, packedAs: packing, compressor: .zlib)
     if packing.triesZopfli(forExcess: withZlib.excess) {
-      // The last few bytes are worth the time only once the header has been given up.
-      let compressor: Compressor = packing.uses(.shortHeader) ? .zopfli : .quickZopfli
+      // In text, the last few bytes are worth the time only once the header is shortened.
+      let compressor: Compressor = packing.form == .text && !packing.uses(.noTroubleshooting) ? .quickZopfli : .zopfli
       self = UserData(of: node, code: code, packedAs: packing, compressor: compressor)
     } else {
       self = withZlib

@@ -53,7 +53,9 @@ package struct UserDataTree: Sendable {
 
   private static func comments(of node: NodeDescription, packedAs packing: Packing) -> [String] {
     var lines = [node.title]
-    if !packing.uses(.shortHeader) { lines += node.advice }
+    if packing.uses(.encodedComposeFiles) && !packing.uses(.noListeners) { lines += node.listeners }
+    if !packing.uses(.noTroubleshooting) { lines.append("Troubleshooting: sudo kafka-node status") }
+    if !packing.uses(.noAdvice) { lines += node.advice }
     if packing.form != .text { lines.append("Paste the gzip file instead.") }
     return lines
   }

@@ -74,7 +74,7 @@ package enum AdvertisedHost: Sendable, Equatable {
   /// The host as written in a compose file.
   ///
   /// A host that is known only at boot is written as a reference to a variable in the `.env` file.
-  var composeText: String {
+  package var composeText: String {
     switch self {
     case .name(let name): name
     case .instanceMetadata(let path): "${\(Self.variable(ofInstanceMetadata: path))}"

@@ -105,7 +105,8 @@ struct PasteSteps {
   private var startInstances: Step {
     let warning =
       cluster.claimsVolumes
-      ? "" : " Don't use an Auto Scaling group: **its replacement would start with an empty data volume.**"
+      ? ""
+      : " Don't use an Auto Scaling group: **its replacement would start with an empty data volume.** For a group, set `identity: volume` and `route53: {}` in the profile before the launch."
     return (
       "Start",
       "Choose Actions › Launch instance from template.\(warning)\n\n\(ClusterReadme.instanceSettings(cluster))"
