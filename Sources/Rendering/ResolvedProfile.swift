@@ -11,20 +11,23 @@ struct ResolvedProfile {
   let carryover: Carryover
   let isDraft: Bool
 
-  /// Warns if the cluster uses the name of a built-in profile.
+  /// Reports that the cluster uses the name of a built-in profile.
   ///
-  /// The warning appears only on the first render, because a running cluster cannot be renamed.
+  /// This appears only on the first render, because a running cluster cannot be renamed.
   func checkName(into diagnostics: inout DiagnosticCollector) {
     guard case .absent = state?.content, cluster.explicitClusterID == nil, Cluster.shippedNames.contains(cluster.name)
     else {
       return
     }
-    diagnostics.warning(
-      .sharedName,
-      "`\(cluster.name)` is the name of an example profile; two clusters with the same name in one AWS account can "
-        + "claim each other's volumes",
-      at: cluster.location,
-      help: "choose another name"
+    diagnostics.append(
+      Diagnostic(
+        cluster.claimsVolumes ? .warning : .note,
+        .sharedName,
+        "`\(cluster.name)` is the name of an example profile; two clusters with the same name in one AWS account "
+          + (cluster.claimsVolumes ? "can claim each other's volumes" : "get the same tags"),
+        at: cluster.location,
+        help: "choose another name"
+      )
     )
   }
 

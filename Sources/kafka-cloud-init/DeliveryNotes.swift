@@ -16,15 +16,14 @@ extension DiagnosticCollector {
         at: nil,
         help: "add one of these lines to the profile; to paste the user-data, the first"
       )
-    } else if cluster.hasDefaultDelivery {
+    } else if cluster.hasDefaultDelivery && !cluster.routes.includeAWSCLI {
+      // User-data to paste is what the user expects, so only a stack needs the note.
       note(
         .defaultDelivery,
         "the profile of `\(cluster.name)` has no `delivery` key, so it defaults to \(cluster.deliveryLine)",
         at: nil,
-        help: cluster.routes.includeAWSCLI
-          ? "add that line to the profile to keep this output format"
-          : "add that line to the profile. For user-data to paste into your own launch template, "
-            + "use `delivery: [launch-template]` instead"
+        help: "add that line to the profile. For user-data to paste into your own launch template, "
+          + "use `delivery: [launch-template]` instead"
       )
     }
     // Skip this note if `delivery` creates Auto Scaling groups: the `blank-replacement` warning covers that case.

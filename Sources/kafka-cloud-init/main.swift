@@ -1,5 +1,7 @@
 import Arguments
+import Catalog
 import Diagnostics
+import Text
 
 #if canImport(Darwin)
   import Darwin
@@ -21,7 +23,7 @@ private func run(_ arguments: [String]) -> ExitStatus {
   do throws(UsageError) {
     request = try program.parse(arguments)
   } catch {
-    report([program.diagnostic(for: error, help: gettingStartedHelp(after: error))], color: .auto)
+    report([program.diagnostic(for: error, help: gettingStartedHelp(after: error, in: arguments))], color: .auto)
     return .usage
   }
   var color = ColorChoice.auto
@@ -43,7 +45,7 @@ private func run(_ arguments: [String]) -> ExitStatus {
 }
 
 /// The hint for a mistake that new users often make; nil for other usage errors.
-private func gettingStartedHelp(after error: UsageError) -> String? {
+private func gettingStartedHelp(after error: UsageError, in arguments: [String]) -> String? {
   let program = Program.kafkaCloudInit.name
   switch error.problem {
   case .missingCommand, .missingOperand(.profile), .missingOperand(.profiles): break
@@ -51,7 +53,11 @@ private func gettingStartedHelp(after error: UsageError) -> String? {
   where ["prepare", "launch", "roll", "status", "connect", "tunnel", "delete"].contains(word):
     return "`\(word)` is a command of the script that `render` writes: run `./output/CLUSTER/cluster.sh \(word)`"
   case .unknownOption("--region", _) where error.command?.name == "init":
-    return "the zones select the region: use `--zones us-east-1a,us-east-1b,us-east-1c`"
+    let words = arguments.flatMap { $0.bytewise.split(separator: "=").map(String.init) }
+    let given = words.drop { $0 != "--region" }.prefix(2).first(where: Region.isName)
+    let region = given ?? InitCommand.configuredRegion ?? "us-east-1"
+    return "the zones select the region: use `--zones \(Region.exampleZones(in: region))`, or others from "
+      + "`aws ec2 describe-availability-zones --region \(region)`"
   default: return nil
   }
   let names = profileNames()

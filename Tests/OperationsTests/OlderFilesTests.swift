@@ -139,11 +139,12 @@ extension ClusterScriptTests {
     let outcome = try scratch.shell(
       """
       for part in differences older-files; do . '\(Scratch.checkout.path)'/Sources/Operate/Operations/Commands/*/$part.sh; done
-      plan_risk() { echo "$*"; }
+      plan_risk() { echo "$*"; }; plan_timed_question() { touch asked; }
       plan_broker_risks 1 "$(< old.yml)"
       """
     )
     #expect(outcome.output.count { $0 == "\n" } == (words.isEmpty ? 0 : 1) && outcome.errors.isEmpty, "\(outcome)")
     #expect(words.isEmpty || outcome.output.contains(words), "\(outcome.output)")
+    #expect(scratch.exists("asked") == outcome.output.contains("Kafka will DELETE"))
   }
 }

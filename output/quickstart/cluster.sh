@@ -553,6 +553,7 @@ mkdir "$scratch/plan"
 : > "$scratch/plan/actions"
 : > "$scratch/plan/sentences"
 : > "$scratch/plan/questions"
+: > "$scratch/plan/timed-questions"
 : > "$scratch/plan/history"
 # Set by a plan that needs approval, unless the command asks a question of its own.
 needs_approval=''
@@ -612,6 +613,13 @@ require_planned() {
 # plan_question QUESTION [OPTION]: review_plan asks the question, unless the user gave OPTION (default: --yes). With `none`, it always asks.
 plan_question() { grep -qxF -e "${2:---yes} $1" "$scratch/plan/questions" || echo "${2:---yes} $1" >> "$scratch/plan/questions"; }
 
+# plan_timed_question QUESTION: for a change of `roll` that existing jobs apply without --yes. Some of them have a terminal, so the question
+# can neither fail nor block them.
+plan_timed_question() {
+  if [[ $name != roll || ! -t 0 ]] || has_option --yes; then return; fi
+  grep -qxF -e "$1" "$scratch/plan/timed-questions" || echo "$1" >> "$scratch/plan/timed-questions"
+}
+
 # review_plan [COMMAND...]: prints the plan, and returns once it is approved and still current. COMMAND asks a question of its own.
 review_plan() {
   local listed option question line
@@ -626,6 +634,9 @@ review_plan() {
   while read -r -u 3 option question; do
     confirm "$question" "$option"
   done 3< "$scratch/plan/questions"
+  while read -r -u 3 question; do
+    confirm_if_attended "$question" || break
+  done 3< "$scratch/plan/timed-questions"
   "${@:-pause_on_terminal}"
   load_resources
   [ "$(resource_ids)" = "$listed" ] || fail "the cluster's resources differ from those in the plan, so $refusal_outcome." \
@@ -636,7 +647,7 @@ review_plan() {
 
 # Gives the user time to read a plan that launches, terminates or deletes, if nothing was asked.
 pause_on_terminal() {
-  if [ ! -t 0 ] || [ -s "$scratch/plan/questions" ]; then return; fi
+  if [[ ! -t 0 || -s $scratch/plan/questions || -s $scratch/plan/timed-questions ]]; then return; fi
   if grep -qE '^(terminate|delete|revoke) ' "$scratch/plan/actions" && ! has_option --yes; then pause=20; fi
   if [ -z "$pause" ]; then return; fi
   log "Press Ctrl-C within $pause seconds to cancel."
@@ -649,6 +660,7 @@ reopen_plan() {
   refusal_outcome='only the first plan was applied'
   : > "$scratch/plan/sentences"
   : > "$scratch/plan/questions"
+  : > "$scratch/plan/timed-questions"
   : > "$scratch/plan/history"
 }
 
@@ -670,6 +682,20 @@ confirm() {
   if [[ $answer = [yY]* ]]; then return; fi
   if [ "$option" = none ]; then fail "cancelled. No option answers this question; to confirm, type y."; fi
   fail "cancelled. To confirm without a prompt, pass $option."
+}
+
+ANSWER_SECONDS=300
+
+# confirm_if_attended QUESTION: exits if the user answers anything but yes, and fails if nobody answers.
+confirm_if_attended() {
+  local answer end=$((SECONDS + ANSWER_SECONDS))
+  printf '%s Without an answer, roll continues in %s minutes. [y/N] ' "$1" $((ANSWER_SECONDS / 60)) >&2
+  # The end of the input is no answer, as with `ssh -tt`. A background job, as under `timeout`, would be stopped by SIGTTIN.
+  until answer=$(trap '' TTIN && read -r -t $((end > SECONDS ? end - SECONDS : 1)) answer 2> /dev/null && echo "$answer"); do
+    if ((SECONDS >= end)); then log $'\nNobody has answered, so roll continues.' && return 1; fi
+    sleep 1
+  done
+  [[ $answer = [yY]* ]] || fail "cancelled. To confirm without a prompt, pass --yes."
 }
 
 # confirm_exception QUESTION: asks about something that the plan did not foresee, so --yes does not answer it.
@@ -2317,10 +2343,10 @@ plan_acl_risks() {
 
 # plan_broker_risks BROKER OLD_COMPOSE_FILE: the defaults and their precedence are from the Kafka documentation, "Broker Configs".
 plan_broker_risks() {
-  local old
+  local old risks
   old=$(broker_settings <<< "$2")
   if [ -z "$old" ]; then return; fi
-  plan_risks "$(broker_settings < "broker-$1/docker-compose.yml" | awk -F '\t' '
+  risks=$(broker_settings < "broker-$1/docker-compose.yml" | awk -F '\t' '
     function value(settings, name, default_value) { return name in settings ? settings[name] : default_value }
     function limit(amount) { return amount < 0 ? UNLIMITED : amount }
     function retention(settings) {
@@ -2362,7 +2388,9 @@ plan_broker_risks() {
       if (admits_anybody(new) && !admits_anybody(old)) print "Clients GET ACCESS without an ACL."
       for (i = split(value(new, "SUPER_USERS"), users, ";"); i && !admits_anybody(old); i--)
         if (!index(";" value(old, "SUPER_USERS") ";", ";" users[i] ";")) print users[i] " GETS ACCESS to everything, as a super user."
-    }' <(echo "$old") -)"
+    }' <(echo "$old") -)
+  plan_risks "$risks"
+  if [[ $risks = *'Kafka will DELETE'* ]]; then plan_timed_question "Kafka will delete data that it now keeps. Apply the plan?"; fi
 }
 
 # plan_backup_days OLD_DAYS
@@ -7215,7 +7243,8 @@ are_restored_volumes_in_use() {
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
 ##   It first pulls any new container image on the running nodes, and restarts nothing if that fails. It only warns if a
 ##   new instance may succeed, because it gets other credentials, another proxy or another architecture.
-##   It starts an upgrade to a new release without asking. There is no way back, except to restore the snapshots that it takes first.
+##   On a terminal, it asks before it lets Kafka delete records or starts an upgrade, and continues if nobody answers for five minutes.
+##   After an upgrade there is no way back, except to restore the snapshots that it takes first.
 ##   --dry-run prints one line "BROKER ACTION" for each outdated broker, and the plan on standard error. It exits with
 ##   status 1 if the roll would be refused.
 ##   --new-image also moves the brokers to the latest AMI.
@@ -7950,6 +7979,7 @@ plan_stage() {
     run_phase check "The stage has not started, and nothing was changed"
     plan_step "Start the stage: $STAGE_PURPOSE."
     if [ "$STAGE_QUESTION" ]; then plan_question "$STAGE_QUESTION"; fi
+    if [[ $STAGE_NAME = upgrade-* ]]; then plan_timed_question "Start the upgrade?"; fi
   fi
   case $STAGE_NAME:$REQUIRES in
     upgrade-release:*/protocol:*) plan_step "There is NO WAY BACK if this release has a newer ZooKeeper, except to restore the snapshots." ;;
@@ -8875,20 +8905,25 @@ call_topics() {
 
 # ==> main.sh <==
 # Reads the arguments, and runs the command.
+list_commands() { sed -n 's/^## \([a-z-][a-z-]*\).*/\1/p' "${0##*/}" | awk '!seen[$0]++' | xargs; }
+
 # show_help [COMMAND]: prints the ## comments.
 show_help() {
   echo "usage: $self [--verbose] [--yes] COMMAND"
-  echo "  Commands that change the cluster print a plan first. --dry-run stops there, and --yes approves the plan."
-  echo "  delete, restore and stop then ask. The others ask only if:"
+  if [ -z "${1-}" ]; then echo "commands: $(list_commands)"; fi
+  sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'
+  echo
+  echo "Commands that change the cluster print a plan first. --dry-run stops there, and --yes approves the plan."
+  echo "delete, restore and stop then ask. The others ask only if:"
   echo "  - the plan uses Terraform, gives a broker a blank volume, removes a broker, or starts an irreversible stage of a growth or migration;"
   echo "  - it can delete or repartition a topic's data, or overwrites a DNS record that does not point to the cluster;"
   echo "  - it hides DNS records with a new hosted zone, replaces a deleted CA, or replaces your instance profile at the first launch;"
   echo "  - launch runs on a terminal, and a subnet has no outbound internet access;"
+  echo "  - roll runs on a terminal, and lets Kafka delete records or starts an upgrade (it continues after five minutes without an answer);"
   echo "  - they cannot tell what is running, or whether it is yours;"
   echo "  - the files are not based on what is deployed, and can lose data or widen access, as with a shorter retention or a removed user."
-  echo "  Otherwise they continue, after a pause on a terminal if they will terminate or delete anything. An upgrade starts unasked."
-  echo "  --verbose prints each AWS call. With USE_SSH=yes in the environment, nodes are reached over SSH if Systems Manager is denied."
-  sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'
+  echo "Otherwise they continue, after a pause on a terminal if they will terminate or delete anything."
+  echo "--verbose prints each AWS call. With USE_SSH=yes in the environment, nodes are reached over SSH if Systems Manager is denied."
 }
 
 usage_error() {
@@ -8907,7 +8942,7 @@ reject_command() {
   esac
   log "cluster.sh: unknown command $name${meant:+. Did you mean $meant?}"
   show_help | first >&2
-  log "commands: $(sed -n 's/^## \([a-z-][a-z-]*\).*/\1/p' "${0##*/}" | sort -u | xargs). For details, run $self --help"
+  log "commands: $(list_commands). For details, run $self --help"
   exit 64
 }
 
@@ -8922,7 +8957,7 @@ while (($#)); do
   # The remaining arguments are the remote command.
   if [ "$name" = shell ] && [ "$operands" ]; then break; fi
 done
-if [ -z "$name" ] || has_option --help || has_option -h; then show_help "$name" && exit; fi
+if [ -z "$name" ] || has_option --help || has_option -h; then show_help "$name"; exit; fi
 usage=$(grep -E "^## $name( |\$)" "${0##*/}") || reject_command
 for option in $options; do
   [[ "$usage [--yes]" = *"[$option]"* ]] || usage_error "unknown option $option for $name"

@@ -68,7 +68,7 @@ struct MarkdownLine {
     // A code span with several backticks is padded with one space on each side.
     let isPadded = name == .code && length > 1
     let content: String = text(isPadded ? inside.dropFirst().dropLast() : inside)
-    parts.append(.element(Element(name, [], content)))
+    parts.append(.element(name == .code ? Element(name, [], content) : Element(name, [], Self.parts(of: content[...]))))
     if name == .code, Self.commandPrefixes.contains(where: { content.bytewise.hasPrefix($0) }) {
       parts.append(.element(Element(.button, [("type", "button"), ("data-inline", nil)], "Copy")))
     }

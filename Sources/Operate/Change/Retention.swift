@@ -10,6 +10,8 @@ struct Retention {
   let bytes: Int
   /// The values of `log.cleanup.policy`.
   let policies: [String]
+  /// How long the offsets of an idle consumer group are kept, in milliseconds.
+  let offsetMilliseconds: Int
 
   init(of node: NodeSnapshot, in release: Release) {
     func value(_ property: String) -> String? {
@@ -25,6 +27,7 @@ struct Retention {
       amount("log.retention.ms") ?? amount("log.retention.minutes", of: Self.minute)
       ?? amount("log.retention.hours", of: Self.hour) ?? 168 * Self.hour
     bytes = amount("log.retention.bytes") ?? .max
+    offsetMilliseconds = amount("offsets.retention.minutes", of: Self.minute) ?? 168 * Self.hour
     policies = (value("log.cleanup.policy") ?? Self.byAge).bytewise.split(separator: ",").map {
       $0.bytewise.replacing(" ", with: "")
     }

@@ -33,6 +33,7 @@ extension Rendering {
     if carryover.mayBeLaunchedManually { facts[RenderManifest.launchedManuallyKey] = true }
     for (key, value) in lineage.entries { facts[key] = value }
     facts["region"] = cluster.region.map(YAMLNode.string)
+    facts[RenderManifest.backupDaysKey] = cluster.backupDays.map(YAMLNode.integer)
     if cluster.routes.createGroups { facts["groups"] = list(names) }
     if cluster.createsIAMRoles { facts["roles"] = list(nodeGroups.compactMap(\.nodeGroup.instanceProfile)) }
     if !cluster.policies.isEmpty { facts["policies"] = list(AccessPolicy.managedPolicies(of: cluster)) }

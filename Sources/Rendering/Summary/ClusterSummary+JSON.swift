@@ -29,6 +29,17 @@ extension ClusterSummary {
       "user_data_limit": .integer(UserData.limit),
       "nodes": YAMLNode(.sequence(entries.map(json))),
     ]
+    if !cluster.topics.isEmpty {
+      plan["topics"] = .sequence(
+        cluster.topics.map { topic in
+          [
+            "name": .string(topic.name.value), "partitions": .integer(topic.partitions.value),
+            "replicas": .integer(topic.replicas.value),
+            "config": .mapping(topic.config.map { ($0.name.value, .string($0.value.value)) }),
+          ]
+        }
+      )
+    }
     if let rate {
       let (filling, size) = cluster.capacity.diskUsageForecast(at: rate)
       var facts: Mapping = ["bytes_per_second": .integer(rate)]

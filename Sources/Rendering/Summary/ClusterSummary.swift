@@ -46,7 +46,7 @@ package struct ClusterSummary {
 
       """
     let rows = [
-      ("clients", clients), ("ports", ports), ("security", security),
+      ("clients", clients), ("ports", ports), ("security", security), ("topics", topics),
       ("capacity", capacity), ("throughput", throughput), ("cost", cost), ("traffic", traffic),
       ("backup", backup),
       (
@@ -97,6 +97,14 @@ package struct ClusterSummary {
     cluster.openPorts.map { "\($0.port) for \($0.audienceDescription): \($0.purpose)" }
   }
 
+  private var topics: [String] {
+    cluster.topics.map { topic in
+      let (partitions, replicas): (Int, Int) = (topic.partitions.value, topic.replicas.value)
+      let facts: [String] = ["\(partitions) partition\(partitions == 1 ? "" : "s")", "replication factor \(replicas)"]
+      return "\(topic.name.value): \((facts + topic.settings).joined(separator: ", "))"
+    }
+  }
+
   /// The encryption, users and unauthenticated ports of a secured cluster.
   private var security: [String] {
     guard let security = cluster.security else { return [] }
@@ -115,7 +123,8 @@ package struct ClusterSummary {
   private var backup: [String] {
     guard let days = cluster.backupDays, let cost = cluster.backupCost else { return [] }
     return [
-      "daily snapshots, kept \(days) day\(days == 1 ? "" : "s"): up to about \(cost) USD a month when the volumes are full (EBS)"
+      "daily snapshots, kept \(days) day\(days == 1 ? "" : "s"): up to about \(cost) USD a month when the volumes are full (EBS)",
+      "snapshots keep deleted records, so full volumes cost more with a shorter retention",
     ]
   }
 

@@ -41,6 +41,11 @@ enum InitCommand {
     ]
   )
 
+  /// The region that the environment selects for the AWS CLI, in the order of the CLI's precedence.
+  static var configuredRegion: String? {
+    ["AWS_REGION", "AWS_DEFAULT_REGION"].map(variable).first(where: Region.isName)
+  }
+
   /// Why no profile is written.
   private enum Refusal: Error {
     case unanswered
@@ -71,7 +76,7 @@ enum InitCommand {
     let color = invocation.value(of: .color) ?? .auto
     switch request(from: invocation) {
     case .success(let (profile, destination)):
-      return try write(profile, to: destination, color: color)
+      return try write(profile, to: destination, hasHost: invocation.has(.host), color: color)
     case .failure(let refusal):
       let (errors, status) = explanation(of: refusal)
       report(errors, color: color)
@@ -123,7 +128,8 @@ enum InitCommand {
     }
   }
 
-  private static func write(_ profile: NewProfile, to destination: Destination, color: ColorChoice) throws(FileError)
+  private static func write(_ profile: NewProfile, to destination: Destination, hasHost: Bool, color: ColorChoice)
+    throws(FileError)
     -> ExitStatus
   {
     let (path, bytes) = (destination.path, profile.yamlBytes)
@@ -143,7 +149,15 @@ enum InitCommand {
         "without `--zones`, all brokers may run in one Availability Zone, and nothing replaces a failed one",
         at: nil,
         help:
-          "for production, delete \(path), and repeat the command with `--asg --zones us-east-1a,us-east-1b,us-east-1c`"
+          "for production, delete \(path), and repeat the command with `--asg --zones \(Region.exampleZones(in: configuredRegion ?? "us-east-1"))`"
+      )
+    }
+    if let zone: String = profile.hostedZone, !hasHost {
+      found.warning(
+        .usage,
+        "without `--host`, the host names are `\(profile.host)`, and the launch fails unless they are in the domain of hosted zone \(zone)",
+        at: nil,
+        help: "set `host` in \(path) to a name in that domain, such as `kafka-{id}.YOUR.DOMAIN`"
       )
     }
     report(found.all, color: color)

@@ -84,9 +84,10 @@ struct InitQuestions {
   }
 
   private mutating func askForZones(of profile: inout NewProfile, suggesting zones: [String]) {
+    let region = InitCommand.configuredRegion ?? "eu-west-1"
     let (subject, example) =
       profile.isForDevelopment
-      ? ("Availability Zone", "eu-west-1a") : ("Availability Zones", "eu-west-1a,eu-west-1b,eu-west-1c")
+      ? ("Availability Zone", "\(region)a") : ("Availability Zones", Region.exampleZones(in: region))
     let question = zones.isEmpty ? "\(subject), such as \(example)" : subject
     let fallback = zones.prefix(min(profile.brokers, 3)).joined(separator: ",")
     profile.zones = items(.zones, question, fallback, least: profile.hasGroups ? 1 : 0) { $0.zones = $1 }
@@ -95,9 +96,13 @@ struct InitQuestions {
   private mutating func askForNetwork(of profile: inout NewProfile) {
     let zones = profile.zones
     let needsNetwork = profile.delivery.contains(.autoscaling)
-    let subnetPrompt = needsNetwork ? "Subnet ids, one for each zone, in the same order" : nil
+    // Subnets determine their VPC.
+    let asksForVPC = !isComplete && !needsNetwork && !invocation.has(.subnets)
+    let vpcPrompt = asksForVPC ? "VPC id, which can't be changed after the launch (Enter for the default VPC)" : nil
+    profile.vpc = items(.vpc, vpcPrompt) { $0.vpc = $1.joined(separator: ",") }.first
+    let needsSubnets = needsNetwork || asksForVPC && profile.vpc != nil && !zones.isEmpty
+    let subnetPrompt = needsSubnets ? "Subnet ids, one for each zone, in the same order" : nil
     profile.subnets = items(.subnets, subnetPrompt, least: zones.count) { ($0.zones, $0.subnets) = (zones, $1) }
-    profile.vpc = items(.vpc).first
     let groupPrompt = needsNetwork ? "Ids of existing security groups" : nil
     profile.securityGroups = items(.securityGroups, groupPrompt, least: 1) { $0.securityGroups = $1 }
     let zonePrompt = lacksHostedZone(profile) ? "Id of the Route 53 hosted zone for the host names" : nil

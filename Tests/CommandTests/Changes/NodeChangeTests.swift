@@ -180,13 +180,13 @@ import Testing
       in: .newlines
     )
     #expect(try scratch.run(["check", "kraft-prod", "--set", "cluster_id=\(id)"]).errors == "")
-    #expect(try !scratch.run(["check", "kraft-prod", "--set", "cluster=orders"]).errors.contains("warning"))
-    #expect(try scratch.run(["render", "kraft-prod"]).errors.hasPrefix(Self.warning))
+    #expect(try !scratch.run(["check", "kraft-prod", "--set", "cluster=orders"]).errors.contains("example profile"))
+    #expect(try scratch.run(["render", "kraft-prod"]).errors.contains(":3:10: note: `kraft-prod` is the name of an"))
     let errors = try scratch.run(["check", "kraft-prod"]).errors
-    #expect(errors.contains("has no `cluster_id`") && !errors.contains("warning"))
+    #expect(errors.contains("has no `cluster_id`") && !errors.contains("example profile"))
   }
 
-  @Test func `every shipped profile's name gets the warning`() throws {
+  @Test func `every shipped profile's name is reported`() throws {
     let names = try FileManager.default.contentsOfDirectory(atPath: Scratch.checkout.appending(path: "profiles").path)
     #expect(
       Set(names) == ["asg.yaml", "dev.yaml", "prod.yaml", "kraft-dev.yaml", "kraft-prod.yaml", "quickstart.yaml"]

@@ -95,4 +95,38 @@ import Testing
     #expect(try scratch.run(["render", "shop"]).status == 0)
     #expect(try scratch.read("output/shop/topics").hasPrefix("events --partitions 6 "))
   }
+
+  @Test func `a list of topics is the mapping with the defaults`() throws {
+    let scratch = try Scratch()
+    for (directory, topics) in [("list", "[a, b.c]"), ("mapping", "{a: , b.c: {}}")] {
+      try #require(
+        try scratch.run(["render", "kraft-prod", "-o", "\(directory)/output", "--set", "topics=\(topics)"]).status == 0
+      )
+    }
+    #expect(try scratch.tree("list") == scratch.tree("mapping"))
+  }
+
+  @Test(arguments: [("[a, a]", "1:12"), ("[a, '*']", "1:12"), ("[a, {b: {partitions: 2}}]", "1:12"), ("a", "1:8")])
+  func `a wrong list of topics is an error at its item`(topics: String, place: String) throws {
+    let outcome = try Scratch().run(["check", "kraft-prod", "--set", "topics=\(topics)"])
+    #expect(outcome.status == 1 && outcome.errors.contains("--set:\(place): error: "), "\(outcome.errors)")
+  }
+
+  @Test func `plan and the README list the topics`() throws {
+    let (scratch, options) = (
+      try Scratch(), ["kraft-prod", "--set", "topics={bills: {partitions: 6, config: {retention.ms: 86400000}}}"]
+    )
+    #expect(
+      try scratch.run(["plan"] + options).output.contains(
+        "  topics     bills: 6 partitions, replication factor 3, retention.ms=86400000\n"
+      )
+    )
+    #expect(try scratch.run(["plan", "--json"] + options).output.contains(/"name": "bills",\s*"partitions": 6/))
+    _ = try scratch.run(["render"] + options)
+    #expect(
+      try scratch.read("output/kraft-prod/README.md").contains(
+        "\n| `bills` | 6 | 3 | `retention.ms=86400000` |\n\nBrokers"
+      )
+    )
+  }
 }

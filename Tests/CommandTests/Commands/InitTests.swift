@@ -354,7 +354,7 @@ import Testing
   func `prompts repeat after an invalid answer, and Enter accepts the default`() throws {
     let outcome = try answering(
       [
-        "Our Orders", "orders", "many", "5000", "2", "", "", "us-east-1", "us-east-1a, us-east-1b us-east-1c",
+        "Our Orders", "orders", "many", "5000", "2", "", "", "us-east-1", "us-east-1a, us-east-1b us-east-1c", "",
         "perhaps", "YES", "", "ops", "ops@example.com",
       ],
       ""
@@ -381,7 +381,7 @@ import Testing
   @Test(.enabled(if: works("script --version"), "needs script of util-linux"))
   func `the default zones and the account come from the AWS CLI, with instance metadata disabled`() throws {
     let outcome = try answering(
-      ["", "", "", ""],
+      ["", "", "", "", ""],
       aws: "[ $1 = sts ] && echo 012345678901 || printf 'us-east-1d\\nus-east-1b\\nus-east-1a\\nus-east-1c\\n'"
     )
     #expect(outcome.status == 0, "\(outcome.output)")
@@ -398,7 +398,7 @@ import Testing
   @Test(.enabled(if: works("script --version"), "needs script of util-linux"))
   func `a hanging AWS CLI is abandoned silently`() throws {
     let start = Date.now
-    let outcome = try answering(["", "eu-west-1a", "", ""], aws: "echo trouble >&2; exec sleep 60")
+    let outcome = try answering(["", "eu-west-1a", "", "", ""], aws: "echo trouble >&2; exec sleep 60")
     #expect(outcome.status == 0 && !outcome.output.contains("trouble"), "\(outcome.output)")
     #expect(Date.now.timeIntervalSince(start) < 20)
   }
@@ -409,6 +409,38 @@ import Testing
     #expect(outcome.status == 0 && !outcome.output.contains("]: "), "\(outcome.output)")
     #expect(!scratch.exists("calls"))
     #expect(try scratch.read("profiles/orders.yaml").contains("\ndelivery: [cloudformation]\n"))
+  }
+
+  @Test(.enabled(if: works("script --version"), "needs script of util-linux"))
+  func `a VPC is validated, and needs a subnet for each zone`() throws {
+    let (vpc, subnets) = ("vpc-0123456789abcdef0", (1...3).map { "subnet-0123456789abcdef\($0)" })
+    let outcome = try answering([
+      "", "eu-west-1a,eu-west-1b,eu-west-1c", "mine", vpc, "", subnets.joined(separator: ","), "", "",
+    ])
+    #expect(outcome.status == 0 && outcome.output.contains("  enter 3 values, one for each zone"), "\(outcome.output)")
+    let text = try scratch.read("profiles/orders.yaml")
+    #expect(text.contains("  vpc: \(vpc)\n") && text.contains("    eu-west-1c: \(subnets[2])\n"), "\(text)")
+    #expect(try scratch.run(["check", "orders", "--strict"]).status == 0)
+  }
+
+  @Test(arguments: [[], ["--host", "kafka-{id}.corp.internal"]])
+  func `a hosted zone without a host gets a warning`(host: [String]) throws {
+    let outcome = try scratch.run(
+      [
+        "init", "orders", "--asg", "--zones", "us-east-1a,us-east-1b,us-east-1c", "--hosted-zone",
+        "Z0123456789ABCDEFGHIJ",
+      ] + host
+    )
+    #expect(outcome.status == 0 && outcome.errors.contains("warning: without `--host`") == host.isEmpty, "\(outcome)")
+  }
+
+  @Test(arguments: [
+    "$PROGRAM init orders --region eu-north-1", "$PROGRAM init --region=eu-north-1 orders",
+    "AWS_REGION=eu-north-1 AWS_DEFAULT_REGION=us-east-2 $PROGRAM init orders",
+  ])
+  func `the advice keeps the user's region`(command: String) throws {
+    let errors = try scratch.shell(command).errors
+    #expect(errors.contains("--zones eu-north-1a,eu-north-1b,eu-north-1c") && !errors.contains("us-east"), "\(errors)")
   }
 
   @Test func `a single broker listens on 9092, as three do`() throws {

@@ -311,4 +311,12 @@ import Testing
     )
     #expect(outcome.errors.contains("\n  launch-template,autoscaling\n                  ^~~~~~~~~~~\n"))
   }
+
+  @Test(arguments: ["kraft-dev", "kraft-prod", "quickstart"])
+  func `the first render of a shipped profile passes --strict, and its page shows no backtick`(name: String) throws {
+    let scratch = try Scratch(keepsDrafts: true)
+    let outcome = try scratch.run(["render", name, "--strict"])
+    #expect(outcome.status == 0 && !outcome.errors.contains("`delivery`"), "\(outcome.errors)")
+    #expect(try !scratch.read("output/\(name)/index.html").contains(/<strong>[^<]*`/))
+  }
 }

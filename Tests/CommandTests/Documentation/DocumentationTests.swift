@@ -15,7 +15,8 @@ import Testing
   }
 
   @Test(arguments: pages(with: "yaml")) func `every YAML block renders`(path: String) throws {
-    for block in try MarkdownPage(path).blocks where block.language == "yaml" && block.edit == nil {
+    for block in try MarkdownPage(path).blocks
+    where block.language == "yaml" && block.edit == nil && block.name != "workflow" {
       if let file = block.argument, file != "compose" {
         for lines in block.text.split(separator: #/ *# …\n/#) {
           #expect(try MarkdownPage.read(file).contains(lines), "\(file) lacks \(lines)")
@@ -35,7 +36,7 @@ import Testing
 
   @Test(.enabled(if: LocalAWS.shared != nil, "needs the AWS CLI and moto"), arguments: pages(with: "sh"))
   func `every command runs`(path: String) throws {
-    // PastedLaunchTests runs the named blocks of that page without stand-ins, and ConfluentFileTests the block `upstream`.
+    // PastedLaunchTests and PullRequestTests run the named blocks of that page without stand-ins, and ConfluentFileTests the block `upstream`.
     let commands = try MarkdownPage(path).blocks.filter {
       $0.language == "sh" && (path != "docs/paste.md" || $0.name == nil) && $0.name != "upstream"
     }

@@ -337,7 +337,6 @@ import Testing
       sed -i '/^user_data_form/s/text/\(form)/; $a instance: {image: ami-0123456789abcdef0}' profiles/orders.yaml
       export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount())
       kafka-cloud-init render orders
-      \(try page.code("ci"))
       terraform_alone init > log
       AWS_SESSION_TOKEN=administrator terraform_alone apply -auto-approve -var directory=broker-1 -var subnet=$(aws ec2 describe-subnets --query 'Subnets[0].SubnetId' --output text) \
         -var security_group=$(aws ec2 describe-security-groups --query 'SecurityGroups[0].GroupId' --output text) > log

@@ -63,11 +63,11 @@ import Testing
   }
 
   @Test(arguments: [
-    (["shop"], "cloudformation"), (["kraft-dev"], "launch-template"),
+    (["shop"], "cloudformation"), (["kraft-dev"], nil),
     (["shop", "--stdout", "--node", "1"], "launch-template"), (["shop", "--delivery", "terraform"], nil),
     (["asg"], nil),
   ])
-  func `a profile without delivery gets a note with its output format`(arguments: [String], format: String?) throws {
+  func `a profile without delivery gets a note if its default is a stack`(arguments: [String], format: String?) throws {
     let errors = try scratch.run(["render"] + arguments).errors
     #expect(errors.firstMatch(of: /defaults to `delivery: \[(.*?)\]`/).map { String($0.1) } == format)
   }

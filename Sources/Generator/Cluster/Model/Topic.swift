@@ -20,13 +20,16 @@ package struct Topic: Sendable {
   /// The value of one of the topic's own settings.
   package subscript(setting: String) -> Located<String>? { config.first { $0.name.value == setting }?.value }
 
+  /// The topic's own settings, each as `NAME=VALUE`.
+  package var settings: [String] { config.map { "\($0.name.value)=\($0.value.value)" } }
+
   /// The topic's line in the `topics` file.
   ///
   /// The line holds the arguments for `kafka-topics --create --topic`. Don't reorder them, because `plan_topics` in
   /// topic-plan.sh reads them by position.
   var line: String {
     "\(name.value) --partitions \(partitions.value) --replication-factor \(replicas.value)"
-      + config.map { " --config \($0.name.value)=\($0.value.value)" }.joined()
+      + settings.map { " --config \($0)" }.joined()
   }
 }
 

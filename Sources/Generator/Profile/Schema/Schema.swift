@@ -165,9 +165,13 @@ package enum Schema {
     ),
     Key(
       "topics",
-      .mapping(topics),
+      .either(
+        .list(.text(.declaredTopic)),
+        .mapping(topics),
+        wanted: "a list of names or a mapping of names to settings"
+      ),
       example: "{orders: {partitions: 6}}",
-      description: "[topics](use.md#topics) to create, by name"
+      description: "[topics](use.md#topics) to create: a list of names, or a mapping of names to settings"
     ),
     Key("data", .mapping(data), description: "the data volume"),
     Key("checkout", .mapping(checkout), description: "the cp-all-in-one repository that the nodes clone"),

@@ -55,7 +55,7 @@ extension StringFormat {
   /// The name of a topic to create.
   ///
   /// The wildcard `*` is valid in an ACL, but not here.
-  fileprivate static let declaredTopic = StringFormat(
+  static let declaredTopic = StringFormat(
     id: .badTopic,
     noun: "topic name",
     pattern: #"^(?!\.{1,2}$)[A-Za-z0-9._][A-Za-z0-9._-]{0,248}$"#,
@@ -78,6 +78,7 @@ extension Profile {
 
 extension Reader {
   mutating func topics(in top: Object) -> [Profile.Topic] {
+    if let items = top.mapping["topics"]?.sequence { return listedTopics(items, in: top) }
     guard let topics = section("topics", in: top), let section = topics.section.additionalKeys?.shape.section else {
       return []
     }
@@ -94,5 +95,15 @@ extension Reader {
       }
       return name == nil ? nil : topic
     }
+  }
+
+  private mutating func listedTopics(_ items: [YAMLNode], in top: Object) -> [Profile.Topic] {
+    if let index: Int = items.firstIndex(where: { $0.mapping != nil }) {
+      let help: String =
+        "to give a topic settings, write `topics` as a mapping, such as `topics: {orders: {partitions: 6}}`"
+      reportWrongType(items[index], "topics[\(index)]", "a topic name", help: help)
+      return []
+    }
+    return texts("topics", in: top).map { Profile.Topic(name: $0) }
   }
 }

@@ -147,7 +147,7 @@ private struct Prose {
   private mutating func add(_ element: Element, style: ANSIStyle?) {
     switch (element.name, element.content.first) {
     case (.code, .text(let code)): extendWord(with: "`\(code)`", style: style)
-    case (.strong, .text(let inner)), (.em, .text(let inner)): add(MarkdownLine.parts(of: inner[...]), style: .heading)
+    case (.strong, _), (.em, _): add(element.content, style: .heading)
     case (.a, _):
       add(element.content, style: style)
       guard let destination = element.attributes.first?.value.flatMap(Self.destination) else { return }

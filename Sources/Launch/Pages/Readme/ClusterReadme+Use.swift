@@ -18,7 +18,7 @@ extension ClusterReadme {
     let creation: String =
       cluster.createsTopicsOnUse
       ? "Brokers create a topic when a client first uses it."
-      : "Brokers don't create topics automatically, so create yours first."
+      : "Brokers don't create topics automatically, so create \(cluster.topics.isEmpty ? "yours" : "any others") first."
     let servers =
       listener.isPublic
       ? "Applications connect to the public address of any broker, on port \(listener.port.value)\(condition)."
@@ -42,9 +42,26 @@ extension ClusterReadme {
 
       \(registries(cluster))
 
-      \(creation) See \(Procedure.topics.citation) and \(Procedure.clientSettings.citation).
+      \(topics(cluster))\(creation) See \(Procedure.topics.citation) and \(Procedure.clientSettings.citation).
 
       \(tunnel(cluster))
+      """
+  }
+
+  private static func topics(_ cluster: Cluster) -> String {
+    if cluster.topics.isEmpty { return "" }
+    let rows: [String] = cluster.topics.map { topic in
+      let settings: String =
+        topic.config.isEmpty ? "the brokers' defaults" : topic.settings.map { "`\($0)`" }.joined(separator: ", ")
+      return "| `\(topic.name.value)` | \(topic.partitions.value) | \(topic.replicas.value) | \(settings) |\n"
+    }
+    return """
+      A new cluster creates the profile's topics at its first boot. In a running one, `./cluster.sh roll` does:
+
+      | Topic | Partitions | Replication factor | Settings |
+      | --- | --- | --- | --- |
+      \(rows.joined())
+
       """
   }
 

@@ -19,7 +19,7 @@ enum ChangeRules {
         ReleaseRule(), ProtocolVersionRule(), UpgradeVariableRule(), TemporarySettingRule(), EnsembleRule(),
         ClusterIDRule(), QuorumRule(), DataDirectoryRule(), CALocationRule(), ZooKeeperLoginRule(),
         ListenerSecurityRule(), ZooKeeperTLSRule(), DefaultUserRule(), ReplicationRule(), RetentionRule(),
-        CapacityRule(),
+        ExpiryRule(), CapacityRule(),
         KafkaDefaultsRule(), RackRule(),
         PropertyNameRule(),
       ]

@@ -16,6 +16,8 @@ package struct RenderManifest: Sendable {
   package static let launchedManuallyKey = "may_be_launched_manually"
   /// The key of the release on which an upgrade of several steps began.
   package static let upgradeOriginKey = "upgraded_from"
+  /// The key of `backup.days`, which versions before 0.13 didn't record.
+  package static let backupDaysKey: String = "backup_days"
 
   /// The cluster-wide settings.
   package var settings: Mapping

@@ -17,9 +17,11 @@ struct TopicNameRule: Rule {
       if let other = names.updateValue(topic.name.value, forKey: topic.name.value.bytewise.replacing(".", with: "_")) {
         diagnostics.error(
           .topicCollision,
-          "topic `\(topic.name.value)` collides with `\(other)`: Kafka rejects topic names that differ only in `.` and `_`",
+          other == topic.name.value
+            ? "topic `\(other)` is listed twice"
+            : "topic `\(topic.name.value)` collides with `\(other)`: Kafka rejects topic names that differ only in `.` and `_`",
           at: topic.name.location,
-          help: "rename one of the two topics"
+          help: "rename or remove one of the two topics"
         )
       }
       checkOwner(of: topic, in: context, into: &diagnostics)

@@ -123,10 +123,10 @@ plan_acl_risks() {
 
 # plan_broker_risks BROKER OLD_COMPOSE_FILE: the defaults and their precedence are from the Kafka documentation, "Broker Configs".
 plan_broker_risks() {
-  local old
+  local old risks
   old=$(broker_settings <<< "$2")
   if [ -z "$old" ]; then return; fi
-  plan_risks "$(broker_settings < "broker-$1/docker-compose.yml" | awk -F '\t' '
+  risks=$(broker_settings < "broker-$1/docker-compose.yml" | awk -F '\t' '
     function value(settings, name, default_value) { return name in settings ? settings[name] : default_value }
     function limit(amount) { return amount < 0 ? UNLIMITED : amount }
     function retention(settings) {
@@ -168,7 +168,9 @@ plan_broker_risks() {
       if (admits_anybody(new) && !admits_anybody(old)) print "Clients GET ACCESS without an ACL."
       for (i = split(value(new, "SUPER_USERS"), users, ";"); i && !admits_anybody(old); i--)
         if (!index(";" value(old, "SUPER_USERS") ";", ";" users[i] ";")) print users[i] " GETS ACCESS to everything, as a super user."
-    }' <(echo "$old") -)"
+    }' <(echo "$old") -)
+  plan_risks "$risks"
+  if [[ $risks = *'Kafka will DELETE'* ]]; then plan_timed_question "Kafka will delete data that it now keeps. Apply the plan?"; fi
 }
 
 # plan_backup_days OLD_DAYS

@@ -1,18 +1,23 @@
 # Reads the arguments, and runs the command.
+list_commands() { sed -n 's/^## \([a-z-][a-z-]*\).*/\1/p' "${0##*/}" | awk '!seen[$0]++' | xargs; }
+
 # show_help [COMMAND]: prints the ## comments.
 show_help() {
   echo "usage: $self [--verbose] [--yes] COMMAND"
-  echo "  Commands that change the cluster print a plan first. --dry-run stops there, and --yes approves the plan."
-  echo "  delete, restore and stop then ask. The others ask only if:"
+  if [ -z "${1-}" ]; then echo "commands: $(list_commands)"; fi
+  sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'
+  echo
+  echo "Commands that change the cluster print a plan first. --dry-run stops there, and --yes approves the plan."
+  echo "delete, restore and stop then ask. The others ask only if:"
   echo "  - the plan uses Terraform, gives a broker a blank volume, removes a broker, or starts an irreversible stage of a growth or migration;"
   echo "  - it can delete or repartition a topic's data, or overwrites a DNS record that does not point to the cluster;"
   echo "  - it hides DNS records with a new hosted zone, replaces a deleted CA, or replaces your instance profile at the first launch;"
   echo "  - launch runs on a terminal, and a subnet has no outbound internet access;"
+  echo "  - roll runs on a terminal, and lets Kafka delete records or starts an upgrade (it continues after five minutes without an answer);"
   echo "  - they cannot tell what is running, or whether it is yours;"
   echo "  - the files are not based on what is deployed, and can lose data or widen access, as with a shorter retention or a removed user."
-  echo "  Otherwise they continue, after a pause on a terminal if they will terminate or delete anything. An upgrade starts unasked."
-  echo "  --verbose prints each AWS call. With USE_SSH=yes in the environment, nodes are reached over SSH if Systems Manager is denied."
-  sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'
+  echo "Otherwise they continue, after a pause on a terminal if they will terminate or delete anything."
+  echo "--verbose prints each AWS call. With USE_SSH=yes in the environment, nodes are reached over SSH if Systems Manager is denied."
 }
 
 usage_error() {
@@ -31,7 +36,7 @@ reject_command() {
   esac
   log "cluster.sh: unknown command $name${meant:+. Did you mean $meant?}"
   show_help | first >&2
-  log "commands: $(sed -n 's/^## \([a-z-][a-z-]*\).*/\1/p' "${0##*/}" | sort -u | xargs). For details, run $self --help"
+  log "commands: $(list_commands). For details, run $self --help"
   exit 64
 }
 
@@ -46,7 +51,7 @@ while (($#)); do
   # The remaining arguments are the remote command.
   if [ "$name" = shell ] && [ "$operands" ]; then break; fi
 done
-if [ -z "$name" ] || has_option --help || has_option -h; then show_help "$name" && exit; fi
+if [ -z "$name" ] || has_option --help || has_option -h; then show_help "$name"; exit; fi
 usage=$(grep -E "^## $name( |\$)" "${0##*/}") || reject_command
 for option in $options; do
   [[ "$usage [--yes]" = *"[$option]"* ]] || usage_error "unknown option $option for $name"

@@ -4,7 +4,8 @@
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
 ##   It first pulls any new container image on the running nodes, and restarts nothing if that fails. It only warns if a
 ##   new instance may succeed, because it gets other credentials, another proxy or another architecture.
-##   It starts an upgrade to a new release without asking. There is no way back, except to restore the snapshots that it takes first.
+##   On a terminal, it asks before it lets Kafka delete records or starts an upgrade, and continues if nobody answers for five minutes.
+##   After an upgrade there is no way back, except to restore the snapshots that it takes first.
 ##   --dry-run prints one line "BROKER ACTION" for each outdated broker, and the plan on standard error. It exits with
 ##   status 1 if the roll would be refused.
 ##   --new-image also moves the brokers to the latest AMI.
