@@ -54,7 +54,7 @@ private func gettingStartedHelp(after error: UsageError, in arguments: [String])
     return "`\(word)` is a command of the script that `render` writes: run `./output/CLUSTER/cluster.sh \(word)`"
   case .unknownOption("--region", _) where error.command?.name == "init":
     let words = arguments.flatMap { $0.bytewise.split(separator: "=").map(String.init) }
-    let given = words.drop { $0 != "--region" }.prefix(2).first(where: Region.isName)
+    let given = words.drop { $0 != "--region" }.prefix(2).first(where: Region.all.contains)
     let region = given ?? InitCommand.configuredRegion ?? "us-east-1"
     return "the zones select the region: use `--zones \(Region.exampleZones(in: region))`, or others from "
       + "`aws ec2 describe-availability-zones --region \(region)`"

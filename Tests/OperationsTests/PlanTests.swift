@@ -245,7 +245,8 @@ import Testing
     ("roll", "", "script -qec 'bash cluster.sh inner' /dev/null <<< ''", true, false),
     ("roll", "", "script -qec 'bash cluster.sh inner' /dev/null < /dev/null", true, true),
     ("roll", "", "command sleep 3 | script -qec 'bash cluster.sh inner' /dev/null", true, true),
-    ("roll", "", "script -qec 'timeout 20 bash cluster.sh inner; exit' /dev/null <<< n", true, true),
+    ("roll", "", "script -qec 'timeout 20 bash cluster.sh inner; exit' /dev/null <<< n", false, true),
+    ("roll", "", "script -qec 'bash cluster.sh inner' /dev/null <<< 'yum update'", true, false),
     ("roll", "", "bash cluster.sh inner <<< n", false, true),
     ("roll", "--yes", "script -qec 'bash cluster.sh inner' /dev/null <<< n", false, true),
     ("launch", "", "script -qec 'bash cluster.sh inner' /dev/null <<< n", false, true),
@@ -264,7 +265,7 @@ import Testing
       """,
       options: options
     )
-    #expect(outcome.output.contains("Delete? Without an answer, roll continues in") == asks, "\(outcome)")
+    #expect(outcome.output.contains("Delete? [y/N]") == asks, "\(outcome)")
     #expect(outcome.output.contains("applied") == applies && (outcome.status == 0) == applies, "\(outcome)")
   }
 

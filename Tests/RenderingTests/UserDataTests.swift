@@ -48,7 +48,9 @@ import YAML
   @Test func `the header warns of an empty replacement, or lists the volume, role and zone that must exist`() throws {
     let plain = try document("delivery: [launch-template]").prefix(before: "write_files:")
     #expect(
-      plain.bytewise.contains("For Auto Scaling, set identity: volume and route53: {}")
+      plain.bytewise.contains(
+        "Not for Auto Scaling: a new node has no data. Render with identity: volume and route53: {}"
+      )
         && !plain.bytewise.contains("Requires")
     )
     let claiming = try document("data: {claim: true}\nroute53: {zone_id: Z0123456789}").prefix(before: "write_files:")

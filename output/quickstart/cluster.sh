@@ -614,9 +614,9 @@ require_planned() {
 plan_question() { grep -qxF -e "${2:---yes} $1" "$scratch/plan/questions" || echo "${2:---yes} $1" >> "$scratch/plan/questions"; }
 
 # plan_timed_question QUESTION: for a change of `roll` that existing jobs apply without --yes. Some of them have a terminal, so the question
-# can neither fail nor block them.
+# times out. A background process, as under `timeout`, cannot read the answer; ps marks the others with +.
 plan_timed_question() {
-  if [[ $name != roll || ! -t 0 ]] || has_option --yes; then return; fi
+  if [[ $name != roll || ! -t 0 ]] || has_option --yes || [[ $(ps -o stat= -p $$ 2> /dev/null || echo +) != *+* ]]; then return; fi
   grep -qxF -e "$1" "$scratch/plan/timed-questions" || echo "$1" >> "$scratch/plan/timed-questions"
 }
 
@@ -686,16 +686,18 @@ confirm() {
 
 ANSWER_SECONDS=300
 
-# confirm_if_attended QUESTION: exits if the user answers anything but yes, and fails if nobody answers.
+# confirm_if_attended QUESTION: exits if the user answers anything but yes, and returns 1 if nobody answers.
 confirm_if_attended() {
   local answer end=$((SECONDS + ANSWER_SECONDS))
-  printf '%s Without an answer, roll continues in %s minutes. [y/N] ' "$1" $((ANSWER_SECONDS / 60)) >&2
-  # The end of the input is no answer, as with `ssh -tt`. A background job, as under `timeout`, would be stopped by SIGTTIN.
+  log "Enter cancels. With no answer, roll continues in $((ANSWER_SECONDS / 60)) minutes; --yes skips this question."
+  printf '%s [y/N] ' "$1" >&2
+  # The end of the input is no answer, as with `ssh -tt`. SIGTTIN would stop a process that is in the background after all.
   until answer=$(trap '' TTIN && read -r -t $((end > SECONDS ? end - SECONDS : 1)) answer 2> /dev/null && echo "$answer"); do
     if ((SECONDS >= end)); then log $'\nNobody has answered, so roll continues.' && return 1; fi
     sleep 1
   done
-  [[ $answer = [yY]* ]] || fail "cancelled. To confirm without a prompt, pass --yes."
+  # The user may not expect this question, and may have typed the next command already.
+  [[ $answer =~ ^[yY]([eE][sS])?$ ]] || fail "cancelled. To confirm without a prompt, pass --yes."
 }
 
 # confirm_exception QUESTION: asks about something that the plan did not foresee, so --yes does not answer it.
@@ -2390,7 +2392,7 @@ plan_broker_risks() {
         if (!index(";" value(old, "SUPER_USERS") ";", ";" users[i] ";")) print users[i] " GETS ACCESS to everything, as a super user."
     }' <(echo "$old") -)
   plan_risks "$risks"
-  if [[ $risks = *'Kafka will DELETE'* ]]; then plan_timed_question "Kafka will delete data that it now keeps. Apply the plan?"; fi
+  if [[ $risks = *'Kafka will DELETE'* ]]; then plan_timed_question "Kafka will delete the records or offsets that the plan lists. Apply it?"; fi
 }
 
 # plan_backup_days OLD_DAYS
@@ -8914,7 +8916,7 @@ show_help() {
   sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'
   echo
   echo "Commands that change the cluster print a plan first. --dry-run stops there, and --yes approves the plan."
-  echo "delete, restore and stop then ask. The others ask only if:"
+  echo "delete, restore and stop always ask for confirmation. The others ask only if:"
   echo "  - the plan uses Terraform, gives a broker a blank volume, removes a broker, or starts an irreversible stage of a growth or migration;"
   echo "  - it can delete or repartition a topic's data, or overwrites a DNS record that does not point to the cluster;"
   echo "  - it hides DNS records with a new hosted zone, replaces a deleted CA, or replaces your instance profile at the first launch;"

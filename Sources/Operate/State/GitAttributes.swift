@@ -5,7 +5,7 @@ package enum GitAttributes {
     """
     # CRLF would break the scripts, and can push the user-data over EC2's size limit.
     * text=auto eol=lf
-    # These are derived from the other files. `git diff --text` shows them.
+    # These are derived. Review user-data.yaml, README.md and, for the launch template's settings, cluster.json.
     user-data.gz -diff linguist-generated
     user-data.base64 -diff linguist-generated
     user-data.gz.base64 -diff linguist-generated

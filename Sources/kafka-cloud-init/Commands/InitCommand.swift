@@ -43,7 +43,7 @@ enum InitCommand {
 
   /// The region that the environment selects for the AWS CLI, in the order of the CLI's precedence.
   static var configuredRegion: String? {
-    ["AWS_REGION", "AWS_DEFAULT_REGION"].map(variable).first(where: Region.isName)
+    ["AWS_REGION", "AWS_DEFAULT_REGION"].map(variable).first(where: Region.all.contains)
   }
 
   /// Why no profile is written.

@@ -48,6 +48,7 @@ struct InitQuestions {
     askForZones(of: &profile, suggesting: accountZones ?? [])
     askForNetwork(of: &profile)
     askForProtection(of: &profile)
+    askForVPC(of: &profile)
     profile.account = invocation.value(of: .account) ?? lookup?.accountID()
     // A prompt above validates the profile so far, which an invalid value here must not disturb.
     profile.instanceType = invocation.value(of: .instanceType)
@@ -96,13 +97,9 @@ struct InitQuestions {
   private mutating func askForNetwork(of profile: inout NewProfile) {
     let zones = profile.zones
     let needsNetwork = profile.delivery.contains(.autoscaling)
-    // Subnets determine their VPC.
-    let asksForVPC = !isComplete && !needsNetwork && !invocation.has(.subnets)
-    let vpcPrompt = asksForVPC ? "VPC id, which can't be changed after the launch (Enter for the default VPC)" : nil
-    profile.vpc = items(.vpc, vpcPrompt) { $0.vpc = $1.joined(separator: ",") }.first
-    let needsSubnets = needsNetwork || asksForVPC && profile.vpc != nil && !zones.isEmpty
-    let subnetPrompt = needsSubnets ? "Subnet ids, one for each zone, in the same order" : nil
+    let subnetPrompt = needsNetwork ? Self.subnetQuestion : nil
     profile.subnets = items(.subnets, subnetPrompt, least: zones.count) { ($0.zones, $0.subnets) = (zones, $1) }
+    profile.vpc = items(.vpc).first
     let groupPrompt = needsNetwork ? "Ids of existing security groups" : nil
     profile.securityGroups = items(.securityGroups, groupPrompt, least: 1) { $0.securityGroups = $1 }
     let zonePrompt = lacksHostedZone(profile) ? "Id of the Route 53 hosted zone for the host names" : nil
@@ -120,6 +117,21 @@ struct InitQuestions {
     }
     let question = "Email address for alarms, such as a broker down or a full disk (Enter for none)"
     profile.email = items(.email, isComplete ? nil : question) { $0.email = $1[0] }.first
+  }
+
+  private static let subnetQuestion: String = "Subnet ids, one for each zone, in the same order"
+
+  /// This comes last, and needs no answer, because scripts that were written before this question answer the others by position.
+  private mutating func askForVPC(of profile: inout NewProfile) {
+    guard isAsking, !isComplete, profile.vpc == nil, profile.subnets.isEmpty else { return }
+    let question: String = "VPC id, which can't be changed after the launch (Enter for the default VPC)"
+    let zones: [String] = profile.zones
+    var isAnswered: Bool = false
+    profile.vpc = items(.vpc, question) { ($0.vpc, isAnswered) = ($1.joined(separator: ","), true) }.first
+    // The end of the input, but not a pasted command or a rejected id.
+    if !isAnswered { (isAsking, isUnanswered) = (true, false) }
+    if profile.vpc == nil || zones.isEmpty { return }
+    profile.subnets = items(.subnets, Self.subnetQuestion, least: zones.count) { ($0.zones, $0.subnets) = (zones, $1) }
   }
 
   /// The profile for one Auto Scaling group, if the user was asked and the answers allow it.

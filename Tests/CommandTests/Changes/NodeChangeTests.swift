@@ -24,7 +24,7 @@ import Testing
   private let restart =
     "\n  help: `./output/kraft-prod/cluster.sh roll` restarts the brokers one at a time"
   private let replacement =
-    "\n  help: `./output/kraft-prod/cluster.sh roll` replaces the instances one at a time; each instance runs "
+    "\n  help: `./output/kraft-prod/cluster.sh roll` replaces the instances one at a time, and keeps their data volumes; each instance runs "
     + "unchanged until it is replaced"
 
   @Test func `a new or unchanged cluster gets no change notes`() throws {

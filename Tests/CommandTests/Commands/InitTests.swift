@@ -354,7 +354,7 @@ import Testing
   func `prompts repeat after an invalid answer, and Enter accepts the default`() throws {
     let outcome = try answering(
       [
-        "Our Orders", "orders", "many", "5000", "2", "", "", "us-east-1", "us-east-1a, us-east-1b us-east-1c", "",
+        "Our Orders", "orders", "many", "5000", "2", "", "", "us-east-1", "us-east-1a, us-east-1b us-east-1c",
         "perhaps", "YES", "", "ops", "ops@example.com",
       ],
       ""
@@ -381,7 +381,7 @@ import Testing
   @Test(.enabled(if: works("script --version"), "needs script of util-linux"))
   func `the default zones and the account come from the AWS CLI, with instance metadata disabled`() throws {
     let outcome = try answering(
-      ["", "", "", "", ""],
+      ["", "", "", ""],
       aws: "[ $1 = sts ] && echo 012345678901 || printf 'us-east-1d\\nus-east-1b\\nus-east-1a\\nus-east-1c\\n'"
     )
     #expect(outcome.status == 0, "\(outcome.output)")
@@ -398,7 +398,7 @@ import Testing
   @Test(.enabled(if: works("script --version"), "needs script of util-linux"))
   func `a hanging AWS CLI is abandoned silently`() throws {
     let start = Date.now
-    let outcome = try answering(["", "eu-west-1a", "", "", ""], aws: "echo trouble >&2; exec sleep 60")
+    let outcome = try answering(["", "eu-west-1a", "", ""], aws: "echo trouble >&2; exec sleep 60")
     #expect(outcome.status == 0 && !outcome.output.contains("trouble"), "\(outcome.output)")
     #expect(Date.now.timeIntervalSince(start) < 20)
   }
@@ -415,7 +415,7 @@ import Testing
   func `a VPC is validated, and needs a subnet for each zone`() throws {
     let (vpc, subnets) = ("vpc-0123456789abcdef0", (1...3).map { "subnet-0123456789abcdef\($0)" })
     let outcome = try answering([
-      "", "eu-west-1a,eu-west-1b,eu-west-1c", "mine", vpc, "", subnets.joined(separator: ","), "", "",
+      "", "eu-west-1a,eu-west-1b,eu-west-1c", "", "", "mine", vpc, "", subnets.joined(separator: ","),
     ])
     #expect(outcome.status == 0 && outcome.output.contains("  enter 3 values, one for each zone"), "\(outcome.output)")
     let text = try scratch.read("profiles/orders.yaml")

@@ -158,6 +158,7 @@ import Testing
     (#"command: 'bash -c "kafka-topics --replication-factor \"1\""'"#, "warning"),
     (#"command: "kafka-topics\n// --replication-factor 1""#, ""),
     ("command: kafka-topics --replication-factor 1.5", ""),
+    (#"command: 'echo "a // b"; kafka-topics --replication-factor 1</dev/null'"#, "warning"),
     ("command: kafka-topics --replication-factor $$1", ""), ("command: 'kafka-topics # --replication-factor 1'", ""),
     ("environment: {OPTS: -Dreplication.factor=1}", "note"), ("command: [topic, create, a, --replicas, '1']", "note"),
     ("environment: {BROKERS: 'b.example.com:9092', TOPIC_REPLICATION_FACTOR: 1}", "note"),

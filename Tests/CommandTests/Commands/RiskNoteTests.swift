@@ -38,6 +38,7 @@ import Testing
     ("/etc/cron.d/weekly", "0 4 * * sun root /sbin/reboot", "note"),
     ("/etc/cron.d/weekly", "@weekly root test -f /run/reboot-required && shutdown -r now", "note"),
     ("/etc/cron.d/weekly", "@reboot root /bin/true", ""), ("/etc/cron.d/weekly", "0 4 * * 0 root logger reboot", ""),
+    ("/usr/local/bin/off", #"sed -i 's/Automatic-Reboot "true"/Automatic-Reboot "false"/' 50unattended-upgrades"#, ""),
     ("/etc/cron.weekly/restart", "systemctl reboot", "note"), ("/usr/local/bin/restart", "systemctl reboot", ""),
     ("/etc/systemd/system/weekly.service", "ExecStart=/usr/bin/systemctl reboot", "note"),
   ])
@@ -46,7 +47,8 @@ import Testing
   }
 
   @Test(arguments: [
-    "echo '0 4 * * 0 /sbin/reboot' | crontab -",
+    "echo '0 4 * * 0 /sbin/reboot' | crontab -", "systemd-run --on-calendar=weekly systemctl reboot",
+    "sed -i 's/^reboot = never/reboot = when-needed/' /etc/dnf/automatic.conf",
     #"echo "Unattended-Upgrade::Automatic-Reboot \"true\";" > /etc/apt/apt.conf.d/52reboot"#,
   ])
   func `a command that schedules a reboot gets a note, unless there is one broker`(line: String) throws {
@@ -58,6 +60,7 @@ import Testing
     ("apt-get install -y jq docker-ce", "note"), ("sudo dnf -y install containerd.io", "note"),
     ("apt install docker-ce=5:27.0.1-1", "note"), ("apt-get -y purge docker.io", "note"),
     ("curl -fsSL https://get.docker.com | sh", "note"),
+    ("dnf upgrade -y docker", "note"), ("command -v docker || curl https://get.docker.com | sh", ""),
     ("apt-get install -y docker-compose-plugin", ""), ("echo 'do not apt-get install docker-ce'", ""),
   ])
   func `a late command that replaces Docker gets a note`(line: String, expected: String) throws {

@@ -33,6 +33,7 @@ import Testing
       ]
     ),
     ("$a instance: {type: m5.xlarge}", ["needs a new instance", "`./output/orders/cluster.sh roll`"]),
+    (Self.shorterRetention + "; $a draft: true", ["would delete records older than 24 hours", "needs a restart"]),
     ("s/43200/1440/", ["offsets of an idle consumer group after 24 hours instead of 720 hours"]),
     ("s/days: 7/days: 2/", ["backups would be deleted after 2 days instead of 7"]),
   ])

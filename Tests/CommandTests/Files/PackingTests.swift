@@ -224,7 +224,7 @@ import Testing
     let text = try scratch.read("output/prod/broker-1/user-data.yaml")
     #expect(text.utf8.count <= 16_384 && text.contains("\n# kafka-cloud-init: broker 1 of prod"))
     let parts = [
-      "://kafka-1.example.internal:29092", "# For Auto Scaling", "KAFKA_BROKER_ID", "# Troubleshooting",
+      "://kafka-1.example.internal:29092", "# Not for Auto Scaling", "KAFKA_BROKER_ID", "# Troubleshooting",
     ]
     return (parts.map(text.contains), outcome.errors, 16_384 - text.utf8.count)
   }

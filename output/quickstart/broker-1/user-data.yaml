@@ -1,7 +1,7 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of quickstart, kafka-1, launch d3809f2a
 # Troubleshooting: sudo kafka-node status
-# For Auto Scaling, set identity: volume and route53: {}, or a new node has no data.
+# Not for Auto Scaling: a new node has no data. Render with identity: volume and route53: {}.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |

@@ -64,7 +64,7 @@ package struct NodeDescription: Sendable {
     if cluster.claimsVolumes {
       lines.append("Requires an existing data volume with the tags \(volumeTags(of: nodeGroup, in: cluster))")
     } else {
-      lines.append("For Auto Scaling, set identity: volume and route53: {}, or a new node has no data.")
+      lines.append("Not for Auto Scaling: a new node has no data. Render with identity: volume and route53: {}.")
     }
     if cluster.needsPermissions, let profile = nodeGroup.instanceProfile {
       lines.append("Requires the IAM role of instance profile \(profile).")

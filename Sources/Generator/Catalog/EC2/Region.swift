@@ -11,9 +11,6 @@ package enum Region {
     return String(zone[..<parts[place].utf8.prefix(while: \.isASCIIDigit).endIndex])
   }
 
-  /// Whether the text has the form of a region's name.
-  package static func isName(_ text: String) -> Bool { Pattern("^[a-z]+(-[a-z]+)+-[0-9]+$").matches(text) }
-
   /// The value of `--zones` for three brokers, although an account may have zones with other letters.
   package static func exampleZones(in region: String) -> String { "\(region)a,\(region)b,\(region)c" }
 

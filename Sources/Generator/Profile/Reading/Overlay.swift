@@ -5,7 +5,25 @@ package import YAML
 
 extension YAMLNode {
   /// Merges this base profile with `upper`, the profile that extends it.
-  package func extended(by upper: YAMLNode) -> YAMLNode { inherited(by: upper).overlaid(with: upper) }
+  package func extended(by upper: YAMLNode) -> YAMLNode {
+    inherited(by: upper).withTopicMapping.overlaid(with: upper.withTopicMapping)
+  }
+
+  /// This profile with a list of topics written as the mapping that it stands for, so that both forms merge alike.
+  fileprivate var withTopicMapping: YAMLNode {
+    guard var profile: Mapping = mapping, let topics: YAMLNode = profile["topics"],
+      let items: [YAMLNode] = topics.sequence
+    else { return self }
+    let entries: [Mapping.Entry] = items.compactMap { item in
+      item.scalar.flatMap {
+        $0.type == .null ? nil : Mapping.Entry(key: $0.text, keyLocation: item.location, value: .null)
+      }
+    }
+    // The reader reports any other item.
+    if entries.count < items.count { return self }
+    profile["topics"]?.content = .mapping(Mapping(entries))
+    return withContent(.mapping(profile))
+  }
 
   /// Returns the values that the profile `upper` inherits from this base profile.
   ///
@@ -173,7 +191,12 @@ package struct Override: Sendable {
 
   /// Returns the profile with this value set, or reports an error if the path is invalid.
   package func applied(to profile: YAMLNode, into diagnostics: inout DiagnosticCollector) -> YAMLNode {
-    set(steps[...], in: isName ? profile.inherited(by: ["cluster": value]) : profile, path: "", &diagnostics)
+    set(
+      steps[...],
+      in: isName ? profile.inherited(by: ["cluster": value]) : profile.withTopicMapping,
+      path: "",
+      &diagnostics
+    )
   }
 
   private func set(

@@ -115,7 +115,13 @@ struct Reader {
   /// Starts reading the mapping under the key `name`; nil if the key is absent or its value is not a mapping.
   mutating func section(_ name: String, in object: Object) -> Object? {
     guard let node = node(name, in: object), let section = object.section[name].shape.section else { return nil }
-    return open(node, section, path: object.path(of: name), place: object.schemaPath(of: name))
+    return open(
+      node,
+      section,
+      path: object.path(of: name),
+      place: object.schemaPath(of: name),
+      shape: object.section[name].shape
+    )
   }
 
   /// The entries of a mapping with user-defined keys, each with its path.

@@ -56,7 +56,7 @@ extension ClusterReadme {
       return "| `\(topic.name.value)` | \(topic.partitions.value) | \(topic.replicas.value) | \(settings) |\n"
     }
     return """
-      A new cluster creates the profile's topics at its first boot. In a running one, `./cluster.sh roll` does:
+      The first boot creates these topics. To add or change one later, edit the profile, render, and run `./cluster.sh roll`.
 
       | Topic | Partitions | Replication factor | Settings |
       | --- | --- | --- | --- |

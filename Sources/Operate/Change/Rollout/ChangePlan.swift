@@ -216,7 +216,7 @@ extension ChangePlan.Group {
     case .replacement where isOrdered:
       "`\(script) replace ID` replaces one instance at a time; each instance runs unchanged until it is replaced"
     case .replacement:
-      "`\(script) roll` replaces the instances one at a time; each instance runs unchanged until it is replaced"
+      "`\(script) roll` replaces the instances one at a time, and keeps their data volumes; each instance runs unchanged until it is replaced"
     }
   }
 }

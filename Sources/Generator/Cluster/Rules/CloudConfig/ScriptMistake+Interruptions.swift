@@ -23,9 +23,10 @@ extension ScriptMistake {
       kinds: [.late],
       patterns: [
         "\(manager)install\(toArgument)(docker-ce(-cli)?|containerd[.]io|moby-engine|podman-docker)(\(wordEnd)|=|-[0-9])",
-        "\(manager)(remove|purge|erase)\(toArgument)(docker([.]io)?|containerd|runc)\(wordEnd)",
+        "\(manager)(remove|purge|erase|reinstall|upgrade|update)\(toArgument)(docker([.]io|-ce)?|containerd|runc)[*]?\(wordEnd)",
         "\(wordStart)(curl|wget)\(toArgument)(https?://)?get[.]docker[.]com",
-      ]
+      ],
+      except: "docker[^|]*[|][|]|docker (run|exec) "
     )
   }
 
@@ -38,20 +39,20 @@ extension ScriptMistake {
         severity: .note,
         kinds: everywhere,
         patterns: patterns,
-        except: "^//|shutdown -c",
+        except: "^//|shutdown -c|/[^/]*(Automatic-Reboot .?false|reboot = never)[^/]*/g?. ",
         requires: requires
       )
     }
     let reboot: String = "(/[a-z/]*/)?(systemctl( +-[^ ]+)* +)?(reboot|shutdown)($|[ ;&|)>\"'])"
     // Five fields, or a name such as @weekly (crontab(5)). The user follows in /etc/crontab and /etc/cron.d.
     let schedule: String =
-      "(^|[\"'])([0-9*][0-9*,/-]* +([a-z0-9*,/-]+ +){4}|@(hourly|daily|midnight|weekly|monthly) +)(root +)?"
+      "(^|[\"'])([0-9*][0-9*,/-]* +([a-z0-9*,/-]+ +){4}|@(hourly|daily|midnight|weekly|monthly) +)((root|admin|ec2-user|ubuntu) +)?"
     return [
       // The settings of unattended-upgrades (its README.md), and of dnf-automatic (dnf-automatic(8)).
-      mistake(#"Automatic-Reboot +\\?"?(true|yes|on|1)"#, "^reboot *= *when-(changed|needed)"),
+      mistake(#"Automatic-Reboot +\\?"?(true|yes|on|1)"#, "(^|[/\"'])reboot *= *when-(changed|needed)"),
       mistake("\(schedule)(.*[;&|] *)?(sudo +)?\(reboot)"),
       mistake("\(commandStart)\(reboot)", requires: "^/etc/cron[.](hourly|daily|weekly|monthly)/"),
-      mistake("^ExecStart=-?\(reboot)"),
+      mistake("^ExecStart=-?(.*[;&|] *)?\(reboot)", "^Unit=reboot[.]target", "systemd-run .*--on-calendar.* \(reboot)"),
     ]
   }
 }

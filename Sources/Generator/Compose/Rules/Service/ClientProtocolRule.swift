@@ -13,8 +13,9 @@ struct ClientProtocolRule: Rule {
       $0.name.lowercaseLetters.bytewise.hasSuffix("securityprotocol")
         && ["SSL", "SASL_SSL", "SASL_PLAINTEXT"].contains($0.text.uppercased())
     }
-    let servers: [Mapping.Entry] = (context.result["environment"]?.mapping?.entries ?? []).filter {
-      !protocols.isEmpty && $0.key.lowercaseLetters.bytewise.contains("bootstrap")
+    if protocols.isEmpty { return }
+    let servers: [Mapping.Entry] = (context.result["environment"]?.mapping?.entries ?? []).filter { entry in
+      ["BOOTSTRAP", "BROKERS"].contains(where: entry.key.uppercased().bytewise.contains)
     }
     let plaintextPorts: [Int] = context.cluster.listeners.filter { $0.securityProtocol.value == .plaintext }.map(
       \.port.value
@@ -39,7 +40,9 @@ struct ClientProtocolRule: Rule {
 
   /// A service can have several clients, and each client's variables share a prefix.
   private static func servers(of variable: ServiceValue, among candidates: [Mapping.Entry]) -> Mapping.Entry? {
-    func prefix(_ candidate: Mapping.Entry) -> Substring { candidate.key.uppercased().prefix(before: "BOOTSTRAP") }
+    func prefix(_ candidate: Mapping.Entry) -> Substring {
+      candidate.key.uppercased().prefix(before: "BOOTSTRAP").prefix(before: "BROKERS")
+    }
     return candidates.filter { variable.name.uppercased().bytewise.hasPrefix(prefix($0)) }
       .max { prefix($0).utf8.count < prefix($1).utf8.count }
   }

@@ -47,10 +47,10 @@ struct SingleReplicaTopicRule: Rule {
 
   /// `1>` and `1.5` are other words, and the command may be in a language with `//` comments.
   private func asksForOneReplica(_ command: String) -> Bool {
-    let words: [String] = command.bytewise.replacing("\t", with: " ").bytewise.split(separator: "\n").flatMap { line in
-      " \(ShellCommand.withoutComment(line))".prefix(before: " //").utf8
-        .split { " \r\\\"'`=,;&|()[]".utf8.contains($0) }.map { String(Substring($0)) }
-    }
+    let code: String = command.bytewise.replacing("\t", with: " ").bytewise.split(separator: "\n").map { line in
+      ShellCommand.withoutComment(" \(line)".bytewise.replacing(" //", with: " #")[...])
+    }.joined(separator: " ")
+    let words: [String] = code.utf8.split { " \r\\\"'`=,;&|<()[]".utf8.contains($0) }.map { String(Substring($0)) }
     return zip(words, words.dropFirst()).contains { $0 == "--replication-factor" && $1 == "1" }
   }
 

@@ -170,7 +170,7 @@ plan_broker_risks() {
         if (!index(";" value(old, "SUPER_USERS") ";", ";" users[i] ";")) print users[i] " GETS ACCESS to everything, as a super user."
     }' <(echo "$old") -)
   plan_risks "$risks"
-  if [[ $risks = *'Kafka will DELETE'* ]]; then plan_timed_question "Kafka will delete data that it now keeps. Apply the plan?"; fi
+  if [[ $risks = *'Kafka will DELETE'* ]]; then plan_timed_question "Kafka will delete the records or offsets that the plan lists. Apply it?"; fi
 }
 
 # plan_backup_days OLD_DAYS

@@ -8,7 +8,7 @@ show_help() {
   sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'
   echo
   echo "Commands that change the cluster print a plan first. --dry-run stops there, and --yes approves the plan."
-  echo "delete, restore and stop then ask. The others ask only if:"
+  echo "delete, restore and stop always ask for confirmation. The others ask only if:"
   echo "  - the plan uses Terraform, gives a broker a blank volume, removes a broker, or starts an irreversible stage of a growth or migration;"
   echo "  - it can delete or repartition a topic's data, or overwrites a DNS record that does not point to the cluster;"
   echo "  - it hides DNS records with a new hosted zone, replaces a deleted CA, or replaces your instance profile at the first launch;"
