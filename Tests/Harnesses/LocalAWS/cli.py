@@ -1,6 +1,7 @@
-"""A resident AWS CLI, of the version that this Python has: cli.py SOCKET
+"""A resident AWS CLI, of the version that this Python has: cli.py SOCKET [CHANGES]
 
 It answers the calls of aws.c without the second that a new CLI needs to start, and exits with its parent. It reads no configuration file.
+With the directory CHANGES, it repeats listings; see listings.py.
 """
 import functools
 import gc
@@ -9,6 +10,9 @@ import os
 import socket
 import sys
 import types
+
+sys.dont_write_bytecode = True
+import listings  # noqa: E402
 
 # Most objects are service models that live until exit; a full collection would scan them all.
 gc.set_threshold(50_000, 1_000, 1_000)
@@ -118,7 +122,7 @@ def reuse_templates():
         deploy.yaml_parse = functools.lru_cache(maxsize=32)(deploy.yaml_parse)
 
 
-def answer(connection, driver):
+def answer(connection, run):
     _, descriptors, _, _ = socket.recv_fds(connection, 1, 3)
     for number, descriptor in enumerate(descriptors):
         os.dup2(descriptor, number)
@@ -128,9 +132,13 @@ def answer(connection, driver):
     arguments, environment = texts[: int(count)], dict(text.split("=", 1) for text in texts[int(count) :])
     sys.stdout, sys.stderr = (open(number, "w", closefd=False) for number in (1, 2))
     os.chdir(cwd)
+    return run(arguments, environment)
+
+
+def run_call(driver, arguments, environment):
     for name in os.environ.keys() - environment.keys():
         del os.environ[name]
-    os.environ.update(environment)
+    os.environ.update({name: value for name, value in environment.items() if os.environ.get(name) != value})
     try:
         status = driver.main(arguments)
     except SystemExit as exit:
@@ -141,7 +149,9 @@ def answer(connection, driver):
 
 
 def serve(server, driver):
-    parent = os.getppid()
+    parent, run = os.getppid(), functools.partial(run_call, driver)
+    if len(sys.argv) > 2:
+        run = listings.repeating(sys.argv[2], run)
     nothing = os.open(os.devnull, os.O_RDWR)
     variables = driver.session._session_instance_vars
     initial, agent = dict(variables), driver.session.user_agent_extra
@@ -158,7 +168,7 @@ def serve(server, driver):
         logging.getLogger("awscli").handlers.clear()
         with connection:
             try:
-                connection.sendall(bytes([answer(connection, driver)]))
+                connection.sendall(bytes([answer(connection, run)]))
             except (EOFError, OSError, ValueError):
                 pass  # The caller was killed, perhaps in the middle of its request.
         for number in range(3):

@@ -20,6 +20,7 @@ from typing import Any
 
 import calls
 import lifecycle_manager
+import listings
 from account import Account
 from policy import Json, is_allowed
 
@@ -64,13 +65,18 @@ def refuse(environ: dict[str, Any], respond: Any, service: str, code: str, messa
     return [envelopes.get(service, f"<ErrorResponse>{error}</ErrorResponse>").encode()]
 
 
-def guarded(moto: Application) -> Application:
+def guarded(moto: Application, changes: str | None) -> Application:
     from backends import copy_account
     from moto.iam.models import get_account_id_from
+
+    def note(account: str, environ: dict[str, Any], body: bytes) -> None:
+        if changes:
+            listings.note_request(changes, account, environ, body)
 
     def application(environ: dict[str, Any], respond: Any) -> Iterable[bytes]:
         if accounts := re.fullmatch(r"/copy-account/(\d{12})/(\d{12})", environ["PATH_INFO"]):
             copy_account(*accounts.groups())
+            note(accounts[2], {"REQUEST_METHOD": "PUT"}, b"")
             respond("200 OK", [])
             return []
         signature = re.search(r"Credential=([^/]+)/\d+/([^/]+)/([^/]+)/", environ.get("HTTP_AUTHORIZATION", ""))
@@ -107,6 +113,9 @@ def guarded(moto: Application) -> Application:
         if service == "iam" and b"iam%3A%3Aaws%3Apolicy" in body and (name := re.search(rb"Action=(\w+)", body)[1].decode()) in MANAGED_POLICY:
             respond("200 OK", [("Content-Type", "text/xml")])
             return [f"<{name}Response><{name}Result>{MANAGED_POLICY[name]}</{name}Result></{name}Response>".encode()]
-        return moto(environ, respond)
+        try:
+            return moto(environ, respond)
+        finally:
+            note(account.number, environ, body)
 
     return application

@@ -29,8 +29,8 @@ sys.dont_write_bytecode = True
 gc.set_threshold(50_000, 1_000, 1_000)
 
 
-def start_api(directory: str) -> int:
-    """Serves the API in a thread, and returns its port."""
+def start_api(directory: str, changes: str | None = None) -> int:
+    """Serves the API in a thread, and returns its port. `changes` is the directory of listings.py."""
     # moto would otherwise load thousands of images and list them all for each query.
     os.environ["MOTO_AMIS_PATH"] = f"{directory}/images.json"
     os.environ["MOTO_DISABLE_GLOBAL_CORS"] = "true"
@@ -65,7 +65,7 @@ def start_api(directory: str) -> int:
     change_sets.install()
     corrections.install()
     additions.install()
-    server = make_server("127.0.0.1", 0, guarded(DomainDispatcherApplication(create_backend_app)), threaded=True, request_handler=Handler)
+    server = make_server("127.0.0.1", 0, guarded(DomainDispatcherApplication(create_backend_app), changes), threaded=True, request_handler=Handler)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     return server.port
 
@@ -94,16 +94,17 @@ def newer_models(directory: str) -> str:
     return f"{directory}/models"
 
 
-def start_cli(directory: str) -> subprocess.Popen[bytes]:
+def start_cli(directory: str, changes: str | None = None) -> subprocess.Popen[bytes]:
     """Writes the commands of the directory, and starts the newest CLI."""
     clis, path = installed_clis(), f"{directory}/aws.socket"
     for version, python in clis.items():
         models = f"AWS_DATA_PATH={newer_models(directory)} " if (2,) < version < (2, 22) else ""
-        write_command(directory, f"serve-cli-{'.'.join(map(str, version))}", f'{models}exec "{python}" "{parts}/cli.py" "$1"')
+        write_command(directory, f"serve-cli-{'.'.join(map(str, version))}", f'{models}exec "{python}" "{parts}/cli.py" "$@"')
     write_command(directory, "aws-alone", f'exec "{clis[max(clis)]}" -m awscli --endpoint-url "$AWS_ENDPOINT_URL" "$@"')
     # A pyenv shim takes ten times as long to start as the Python behind it.
     write_command(directory, "python3", f'exec "{sys.executable}" "$@"')
-    cli = subprocess.Popen([f"{directory}/serve-cli-{'.'.join(map(str, max(clis)))}", path], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
+    newest = f"{directory}/serve-cli-{'.'.join(map(str, max(clis)))}"
+    cli = subprocess.Popen([newest, path, *filter(None, [changes])], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
     subprocess.run([shutil.which("cc") or "clang", f"-DSOCKET={json.dumps(path)}", "-o", f"{directory}/aws", parts / "aws.c"], check=True)
     while not os.path.exists(path) and cli.poll() is None:
         time.sleep(0.05)
@@ -111,10 +112,11 @@ def start_cli(directory: str) -> subprocess.Popen[bytes]:
 
 
 def main(directory: str) -> None:
-    os.mkdir(directory)
-    cli = start_cli(directory)
+    changes = f"{directory}/changes"
+    os.makedirs(changes)
+    cli = start_cli(directory, changes)
     try:
-        print(start_api(directory), flush=True)
+        print(start_api(directory, changes), flush=True)
         sys.stdin.read()
     finally:
         cli.kill()
