@@ -13,22 +13,24 @@ extension ClusterScriptTests {
       # The local API has only one AMI.
       draw() { "$PROGRAM" render $CLUSTER --set instance.image=$IMAGE > /dev/null 2>> lab/said; }
       draw
-      cluster launch | cut -d . -f 1
+      cluster launch | cut -d . -f 1 | named launch
       instances > first
       volumes > data
       echo 'instance: {type: m5.xlarge}' >> profiles/$CLUSTER.yaml
       draw
-      cluster roll
-      instances | comm -12 - first | wc -l
-      volumes | cmp - data
-      tagged describe-instances Name=instance-state-name,Values=running --query 'Reservations[].Instances[].InstanceType'
+      cluster roll | named roll
+      instances | comm -12 - first | named 'kept instances'
+      volumes | comm -3 - data | named 'changed volumes'
+      tagged describe-instances Name=instance-state-name,Values=running --query 'Reservations[].Instances[].[InstanceType]' | named types
       """,
       "from-init"
     )
-    #expect(
-      outcome.output == "All brokers are up\nAll brokers are up to date.\n0\nm5.xlarge\tm5.xlarge\tm5.xlarge\n",
-      "\(outcome.errors)"
-    )
+    try #require(outcome.status == 0, "\(outcome.errors)")
+    #expect(outcome.lines(named: "launch") == ["All brokers are up"])
+    #expect(outcome.lines(named: "roll") == ["All brokers are up to date."])
+    #expect(outcome.lines(named: "kept instances") == [])
+    #expect(outcome.lines(named: "changed volumes") == [])
+    #expect(outcome.lines(named: "types") == ["m5.xlarge", "m5.xlarge", "m5.xlarge"])
   }
 
   /// Leaves one broker, so that a test makes few calls.
@@ -51,15 +53,19 @@ extension ClusterScriptTests {
         export CLI_SOCKET=$PWD/${serve##*-}
         "$serve" "$CLI_SOCKET" > /dev/null &
         until [ -S "$CLI_SOCKET" ]; do kill -0 $!; /bin/sleep 0.1; done
-        { cluster launch && cluster replace 1 && cluster --yes delete --and-data; } | cut -d . -f 1 | paste -sd ,
+        cluster launch | cut -d . -f 1 | named launch
+        cluster replace 1 | named replace
+        cluster --yes delete --and-data | cut -d . -f 1 | named delete
         kill $!
-      done | uniq
+      done
       """,
       "versions",
       "delivery: [cloudformation]"
     )
-    #expect(outcome.output == "All brokers are up,Deleted versions and its volumes\n", "\(outcome.errors)")
-    #expect(outcome.status == 0, "\(outcome.errors)")
+    try #require(outcome.status == 0, "\(outcome.errors)")
+    #expect(Set(outcome.lines(named: "launch")) == ["All brokers are up"])
+    #expect(outcome.lines(named: "replace") == [])
+    #expect(Set(outcome.lines(named: "delete")) == ["Deleted versions and its volumes"])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -88,27 +94,22 @@ extension ClusterScriptTests {
       chmod +x configured
       unset AWS_PAGER
       export AWS_CLI=$PWD/configured
-      cluster restore
+      cluster restore | named backups
       draw --set instance.type=m5.xlarge
-      cluster roll || grep -o 'EC2 would reject the new instance of broker 1' lab/said
-      find home -type f | sort
+      cluster roll || grep -o 'EC2 would reject the new instance of broker 1' lab/said | named refusal
+      find home -type f | sort | named files
       """,
       "settings"
     )
-    #expect(
-      outcome.output == """
-        2026-12-20T03:00
-        EC2 would reject the new instance of broker 1
-        home/.aws/cli/alias
-        home/.aws/config
-        home/.aws/credentials
-
-        """,
-      "\(outcome.errors)"
-    )
+    try #require(outcome.status == 0, "\(outcome.errors)")
+    #expect(outcome.lines(named: "backups") == ["2026-12-20T03:00"])
+    #expect(outcome.lines(named: "refusal") == ["EC2 would reject the new instance of broker 1"])
+    #expect(outcome.lines(named: "files") == ["home/.aws/cli/alias", "home/.aws/config", "home/.aws/credentials"])
   }
 
-  /// `expiring CALL ARGUMENT...` runs a command whose credentials expire at a call, and prints its status and its advice.
+  private static let resumption = "1 To resume, sign in again, then run this command again."
+
+  /// `expiring CALL ARGUMENT...` runs a command whose credentials expire at a call, and prints its status and its advice, named `COMMAND at CALL`.
   private static let expiring = """
     echo 'Error when retrieving token from sso: Token has expired and refresh failed' > lab/expiry
     expiring() {
@@ -116,8 +117,8 @@ extension ClusterScriptTests {
       echo "$1" > lab/expire
       output/$CLUSTER/cluster.sh "${@:2}" < /dev/null &> printed || status=$?
       rm lab/expire
-      grep -E 'replace [123]|[?]' printed || true
-      echo "$status $(tail -n 1 printed | sed 's/^cluster.sh: your AWS credentials are expired, invalid or missing. //' | masked)"
+      { grep -E 'replace [123]|[?]' printed || true; } | named 'other advice'
+      echo "$status $(tail -n 1 printed | sed 's/^cluster.sh: your AWS credentials are expired, invalid or missing. //' | masked)" | named "$2 at $1"
     }
     """
 
@@ -134,52 +135,59 @@ extension ClusterScriptTests {
       for call in 'ssm describe-instance-information*' 'ssm get-command-invocation*' 'ec2 describe-snapshots*'; do expiring "$call" status; done
       expiring 'ssm send-command*' roll
       back_up 2026-12-20T03:00
-      expiring 'ec2 wait instance-terminated*' --yes restore 2026-12-20
+      expiring 'ec2 wait instance-terminated*' restore --yes 2026-12-20
       cluster --yes restore 2026-12-20 > /dev/null
       has 2026-12-20T03:00
       expiring 'ec2 wait instance-terminated*' replace 1
       expiring 'ssm delete-parameter*' launch
-      instances | wc -l
+      instances | named instances
       """,
       "expiring",
       "delivery: [autoscaling]\nbackup: {days: 7}"
     )
+    try #require(outcome.status == 0, "\(outcome.errors)")
+    for interruption in [
+      "launch at service-quotas *", "launch at dlm *", "launch at ssm send-command*",
+      "status at ssm describe-instance-information*",
+      "status at ssm get-command-invocation*", "status at ec2 describe-snapshots*", "roll at ssm send-command*",
+      "restore at ec2 wait instance-terminated*",
+    ] {
+      #expect(outcome.lines(named: interruption) == [Self.resumption], "\(interruption)")
+    }
     #expect(
-      outcome.output == String(repeating: "1 To resume, sign in again, then run this command again.\n", count: 8) + """
-        1 To resume, sign in again, then run SELF launch.
-        0 The command has finished; sign in again before the next one.
-        3
-
-        """,
-      "\(outcome.errors)"
+      outcome.lines(named: "replace at ec2 wait instance-terminated*") == [
+        "1 To resume, sign in again, then run SELF launch."
+      ]
     )
+    #expect(
+      outcome.lines(named: "launch at ssm delete-parameter*") == [
+        "0 The command has finished; sign in again before the next one."
+      ]
+    )
+    #expect(outcome.lines(named: "other advice") == [])
+    #expect(outcome.lines(named: "instances").count == 3)
   }
 
-  @Test(.enabled(if: hasAWS, missingAWS))
-  func `every kind of expired credentials is recognized`() throws {
-    // From botocore's exceptions.py and credentials.py, and the "Common errors" of the EC2, STS and Systems Manager API references.
-    let errors = """
-      An error occurred (ExpiredToken) when calling the GetCallerIdentity operation: The security token included in the request is expired
-      An error occurred (RequestExpired) when calling the DescribeVolumes operation: Request has expired.
-      An error occurred (AuthFailure) when calling the DescribeVolumes operation: AWS was not able to validate the provided access credentials
-      An error occurred (UnrecognizedClientException) when calling the GetParameter operation: The security token included in the request is invalid.
-      Waiter InstanceTerminated failed: Request has expired.
-      The SSO session associated with this profile has expired or is otherwise invalid. To refresh this SSO session run aws sso login
-      Error loading SSO Token: Token for my-sso does not exist
-      Your session has expired. Please reauthenticate using 'aws login'.
-      Credentials were refreshed, but the refreshed credentials are still expired.
-      Error when retrieving credentials from custom-process: exit status 1
-      Unable to locate credentials
-      """
-    let outcome = try run(
-      """
-      \(Self.expiring)
-      while read -r error; do echo "$error" > lab/expiry && expiring 'sts *' status; done << 'END' | uniq -c | xargs
-      \(errors)
-      END
-      """,
-      "expired"
-    )
-    #expect(outcome.output == "11 1 To resume, sign in again, then run this command again.\n", "\(outcome.errors)")
+  // From botocore's exceptions.py and credentials.py, and the "Common errors" of the EC2, STS and Systems Manager API references.
+  @Test(
+    .enabled(if: hasAWS, missingAWS),
+    arguments: [
+      "An error occurred (ExpiredToken) when calling the GetCallerIdentity operation: The security token included in the request is expired",
+      "An error occurred (RequestExpired) when calling the DescribeVolumes operation: Request has expired.",
+      "An error occurred (AuthFailure) when calling the DescribeVolumes operation: AWS was not able to validate the provided access credentials",
+      "An error occurred (UnrecognizedClientException) when calling the GetParameter operation: The security token included in the request is invalid.",
+      "Waiter InstanceTerminated failed: Request has expired.",
+      "The SSO session associated with this profile has expired or is otherwise invalid. To refresh this SSO session run aws sso login",
+      "Error loading SSO Token: Token for my-sso does not exist",
+      "Your session has expired. Please reauthenticate using 'aws login'.",
+      "Credentials were refreshed, but the refreshed credentials are still expired.",
+      "Error when retrieving credentials from custom-process: exit status 1",
+      "Unable to locate credentials",
+    ]
+  )
+  func `every kind of expired credentials is recognized`(error: String) throws {
+    let outcome = try run("\(Self.expiring)\necho \"\(error)\" > lab/expiry; expiring 'sts *' status", "expired")
+    #expect(outcome.lines(named: "status at sts *") == [Self.resumption], "\(outcome.errors)")
+    #expect(outcome.lines(named: "other advice") == [])
   }
 }

@@ -7,7 +7,7 @@ import Testing
   ///
   /// `cluster` runs its cluster.sh, and `draw` renders it again. `instances` and `volumes` print the resource IDs. `failed` runs a
   /// command that must fail and prints its last message. `fault CALL ERROR` makes AWS calls fail. `roll_plan` prints what
-  /// `roll --dry-run` plans for each broker.
+  /// `roll --dry-run` plans for each broker. `named NAME` marks its input for `Outcome.lines(named:)`.
   func run(_ script: String, _ name: String, _ more: String = "") throws -> Outcome {
     try run(after: "\(region)\ndraw", script, name, more)
   }
@@ -81,6 +81,7 @@ import Testing
       masked() { sed -E 's/\\bi-[0-9a-f]+/INSTANCE/g; s/vol-[0-9a-f]+/VOLUME/g; s:output/\(name)/cluster.sh:SELF:g'"; s/$AWS_ACCESS_KEY_ID/ACCOUNT/g"; }
       failed() { if "$@"; then echo "succeeded: $*"; else tail -n 1 lab/said | masked; fi; }
       trap '[ $? = 0 ] || tail -n 12 lab/said >&2' EXIT
+      named() { awk -v name="$1" '{print name ": " $0}'; }
       roll_plan() { cluster roll --dry-run; }
       fault() { printf '%s\\t%s\\n' "$@" > lab/fail; }
       volumes() { tagged describe-volumes Name=tag-key,Values=kafka-broker-id --query 'Volumes[].[VolumeId]' | sort; }
