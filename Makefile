@@ -18,6 +18,9 @@ profiles := $(basename $(notdir $(wildcard profiles/*.yaml)))
 # Kafka's jars take 1.1 GB, so the slow tests install them unasked only from a cache. Without them, the tests that run Kafka are skipped.
 cached-runtime := $(if $(KAFKA_RUNTIME_CACHE),kafka-runtime)
 
+# How long the parts of `make test` took.
+times := .build/test-times.txt
+
 PREFIX ?= /usr/local
 share = $(DESTDIR)$(PREFIX)/share
 
@@ -30,9 +33,14 @@ render: plain ## render the shipped profiles into output/
 # The linters use the core that the build leaves idle while it links or compiles a single module.
 # PROGRAM: the executable that the tests run. The default is the debug build. AS_ROOT=1: run the tests under sudo.
 test: ## run the linters and all tests except those in Tests/slow-suites.txt
-	Scripts/install-packages test
-	$(MAKE) --no-print-directory --jobs=2 test-tools lint test-build
-	Scripts/run-tests --skip-build --fast
+	rm -f $(times)
+	Scripts/timed $(times) packages Scripts/install-packages test
+	$(MAKE) --no-print-directory --jobs=2 timed-test-tools timed-lint timed-test-build
+	Scripts/timed $(times) tests Scripts/run-tests --skip-build --fast
+	@cat $(times)
+
+timed-%:
+	@Scripts/timed $(times) $* $(MAKE) --no-print-directory $*
 
 slow-test: test-build test-tools $(cached-runtime) ## run the tests in Tests/slow-suites.txt
 	Scripts/install-packages slow-test

@@ -215,5 +215,5 @@ for name in ("zookeeper", "kraft"):
     scenario(f"{name}-lost-volume", "the last in-sync replica loses its volume; cluster.sh's election among the others keeps the records",
              after=f"blank-{name}")(elect_with_script)
 scenario("old-volume", "a blank broker that waits gets its old volume back, and no record is lost", after="blank-zookeeper")(return_volume)
-scenario("prod-blank", "all brokers stop, and the last returns with a blank volume; it waits for the election, and no record is lost", after="prod-reboot",
+scenario("prod-blank", "all brokers stop, and the last returns with a blank volume; it waits for the election, and no record is lost", after="prod",
          fast=True)(partial(lose_volume, is_crash=False, is_first=False))

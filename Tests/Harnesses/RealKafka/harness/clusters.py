@@ -58,7 +58,7 @@ def cluster(lab):
     return check_cluster(lab, start_nodes(lab))
 
 
-@scenario("prod-reboot", "one of three nodes reboots while the others accept records; it returns with its data and catches up", after="prod", fast=True)
+@scenario("prod-reboot", "one of three nodes reboots while the others accept records; it returns with its data and catches up", after="prod")
 def one_of_three_rebooted(lab, machines):
     before = checks.facts(machines[1])
     machines[1].shut_down("reboot")

@@ -99,16 +99,17 @@ class Client:
         except Failed:
             return False
 
-    def missing(self, topic, values, quiet=300):
-        """Returns the values that a consumer cannot find in the topic. Stops as soon as all have been found."""
+    def missing(self, topic, values, quiet=300, until=None):
+        """Returns the values that a consumer cannot find in the topic. Stops as soon as all have been found, or all of `until`."""
         # A new consumer group needs the offsets topic, which an emulated broker takes a minute to create.
         consumer = subprocess.Popen(self.tool("kafka-console-consumer", "--bootstrap-server", self.bootstrap, "--topic", topic,
                                               "--from-beginning", "--timeout-ms", str(quiet * 1000)),
                                     stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, errors="replace")
-        missing = set(values)
+        missing, awaited = set(values), set(until or values)
         for line in consumer.stdout:
             missing.discard(line.strip())
-            if not missing:
+            awaited.discard(line.strip())
+            if not awaited:
                 break
         consumer.kill()
         consumer.wait()

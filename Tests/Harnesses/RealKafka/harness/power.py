@@ -46,17 +46,19 @@ def leave_unwritten(machines: list[Machine]) -> None:
 def count_lost(lab: Lab, client: Client, topic: str, acknowledged: dict[str, float], moment: float) -> int:
     """Counts the lost records from before the moment, and fails if one is older than the manual allows."""
     earlier = [value for value, seconds in acknowledged.items() if seconds < moment]
-    ages = [moment - acknowledged[value] for value in client.missing(topic, earlier, quiet=30)]
+    # These end every partition, and would follow a difference between replicas that Kafka has not noticed.
+    newest = client.acknowledged(client.produce(topic, 300, keys=30, prefix=1), 300)[0]
+    expect(len(newest), 300, "the new records")
+    missing = client.missing(topic, earlier + newest, until=newest)
+    expect(missing.intersection(newest), set(), "the new records that are missing")
+    ages = [moment - acknowledged[value] for value in missing]
     lab.note(f"{len(ages)} of {len(earlier)} acknowledged records are lost, from the last {max(ages, default=0):.0f} s")
     if len(ages) == len(earlier) or max(ages, default=0) > MAX_LOST_SECONDS:
         raise Failed("records are lost that Linux had written")
     return len(ages)
 
 
-def expect_equal_replicas(lab: Lab, client: Client, machines: list[Machine], topic: str) -> None:
-    """Writes more first, which would follow a difference that Kafka has not noticed."""
-    expect(len(client.acknowledged(client.produce(topic, 300, keys=30, prefix=1), 300)[0]), 300, "the new records")
-
+def expect_equal_replicas(lab: Lab, machines: list[Machine], topic: str) -> None:
     def checksums() -> set[str]:
         return {machine.out(f"cd /data/kafka-data && sha256sum {topic}-[0-9]/*.log") for machine in machines}
     checks.wait_until(lambda: len(found := checksums()) == 1 and f"  {topic}-2/" in found.pop(), 30, lambda: f"equal replicas, got {checksums()}")
@@ -75,7 +77,7 @@ def lose_power(lab: Lab, machines: list[Machine]) -> int:
         machine.power_on()
     wait_until_healthy(machines)
     lost = count_lost(lab, client, "outage", acknowledged, moment)
-    expect_equal_replicas(lab, client, machines, "outage")
+    expect_equal_replicas(lab, machines, "outage")
     return lost
 
 
@@ -84,7 +86,7 @@ def lose_unwritten_records(lab: Lab, machines: list[Machine]) -> None:
 
 
 SUMMARY = "all brokers lose power during writes, and come back unattended without the last seconds"
-scenario("quickstart-power", SUMMARY, after="quickstart")(lambda lab, machine: lose_unwritten_records(lab, [machine]))
+scenario("quickstart-power", SUMMARY, after="quickstart", fast=True)(lambda lab, machine: lose_unwritten_records(lab, [machine]))
 scenario("prod-power", SUMMARY, after="prod")(lose_unwritten_records)
 
 

@@ -68,7 +68,7 @@ def restore(lab: Lab, user: ConnectedWorkstation, between: Callable[[list[Machin
             machine.out("systemctl stop kafka-alarms.timer")
         wait_until_healthy(lab.machines)
     power.count_lost(lab, user.client, TOPIC, acknowledged, moment)
-    power.expect_equal_replicas(lab, user.client, lab.machines, TOPIC)
+    power.expect_equal_replicas(lab, lab.machines, TOPIC)
     expect("newer" in lab.machines[0].out("kafka-node tool kafka-topics --list").split(), False, "whether a topic from after the backup exists")
     return printed
 
@@ -107,7 +107,7 @@ class SmallCluster(MovingWorkstation):
 small_scenario = partial(scenario, profile="orders", options=settings("delivery=[launch-template]"))
 
 
-@small_scenario("restore-combined", "`restore` completes with combined controllers, when the newest snapshot's node is late")
+@small_scenario("restore-combined", "`restore` completes with combined controllers, when the newest snapshot's node is late", fast=True)
 def restore_combined(lab: Lab) -> None:
     restore(lab, SmallCluster(lab, "--asg", "broker"), move_on)
     expect("between" in lab.machines[0].out("kafka-node tool kafka-topics --list").split(), True, "whether the newest metadata has won")
