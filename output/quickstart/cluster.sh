@@ -290,12 +290,7 @@ fail() {
   log "cluster.sh: $*"
   exit 1
 }
-# Reads all input, so that its writer gets no SIGPIPE.
-first() {
-  local line
-  if IFS='' read -r line; then printf '%s\n' "$line"; else printf %s "$line"; fi
-  while read -r line; do :; done
-}
+first() { sed -n 1p; }
 has_option() { [[ "$options " = *" $1 "* ]]; }
 is_dry_run() { has_option --dry-run; }
 at_most() { echo $((PATIENCE < $1 ? PATIENCE : $1)); }
@@ -484,8 +479,8 @@ aws() {
   exit_if_signed_out
   if [ "$verbose" ]; then log "+ aws $*"; fi
   if is_dry_run && ! is_planning_call "$@"; then fail "internal error: a dry run must not call aws $1 $2."; fi
-  # Use `exec`, not `command`: with `command`, bash 3.2 (macOS) exits even on errors that the caller handles.
-  { error=$(if [ "$cli_home" ]; then export HOME=$cli_home; fi && exec aws "$@" 2>&1 >&3 3>&-) || status=$?; } 3>&1
+  # Use `env`, not `command`: with `command`, bash 3.2 (macOS) exits even on errors that the caller handles.
+  { error=$(env ${cli_home:+"HOME=$cli_home"} aws "$@" 2>&1 >&3 3>&-) || status=$?; } 3>&1
   # The Free Tier API is called in us-east-1, which does not know the valid credentials of other partitions.
   if ((status)) && [[ $error =~ $EXPIRED || ($error =~ $UNKNOWN && $1 != freetier) ]]; then
     echo "$error" > "$scratch/signed-out"
@@ -1141,8 +1136,7 @@ missing_brokers() { nodes broker "broker!=$(instances broker)" | xargs; }
 group_state=''
 # groups_of BROKERS: prints the Auto Scaling groups that the deployment gives these brokers, if any.
 groups_of() { if [[ $SCALING_GROUPS || $group_state = ours ]]; then nodes directory "broker=$1" | uniq | sed "s/^/$CLUSTER-/"; fi; }
-# ${TAG/KEY/Name} is the query for the value of the tag Name.
-TAG="Tags[?Key=='KEY']|[0].Value"
+tag_query() { echo "Tags[?Key=='$1']|[0].Value"; }
 
 listed_instances='' listed_volumes=''
 # The restored volumes that count as data volumes even before they have the tag kafka-broker-id (see start-order.sh).
@@ -1174,9 +1168,9 @@ load_resources() {
   load_volumes
   listed=$(relist "$listed_instances" aws ec2 describe-instances --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
     Name=instance-state-name,Values=pending,running,stopping,stopped,shutting-down \
-    --query "Reservations[].Instances[].[${TAG/KEY/kafka-broker-id}, InstanceId, State.Name, PrivateIpAddress, InstanceType,
-      ${TAG/KEY/aws:autoscaling:groupName}, Placement.AvailabilityZone, ${TAG/KEY/kafka-cluster-id}, LaunchTime, ImageId,
-      SubnetId, VpcId, BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId, ${TAG/KEY/kafka-stopped},
+    --query "Reservations[].Instances[].[$(tag_query kafka-broker-id), InstanceId, State.Name, PrivateIpAddress, InstanceType,
+      $(tag_query aws:autoscaling:groupName), Placement.AvailabilityZone, $(tag_query kafka-cluster-id), LaunchTime, ImageId,
+      SubnetId, VpcId, BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId, $(tag_query kafka-stopped),
       join(',', SecurityGroups[].GroupId || ['None'])]") || exit
   listed_instances=$listed
   FOREIGN_INSTANCES=$(select_rows "$INSTANCE_COLUMNS" id "cluster_id!=$OWN_IDS" state!=shutting-down <<< "$listed")
@@ -1195,9 +1189,9 @@ load_resources() {
 load_volumes() {
   local listed own
   listed=$(relist "$listed_volumes" aws ec2 describe-volumes --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
-    --query "Volumes[?State != 'deleting' && !(Attachments[0].DeleteOnTermination)].[${TAG/KEY/kafka-broker-id}, VolumeId,
-      Attachments[0].InstanceId, State, AvailabilityZone, Size, CreateTime, VolumeType, Iops, Throughput, ${TAG/KEY/kafka-cluster-id},
-      ${TAG/KEY/kafka-backup}, ${TAG/KEY/kafka-requires}, ${TAG/KEY/kafka-restore}]") || exit
+    --query "Volumes[?State != 'deleting' && !(Attachments[0].DeleteOnTermination)].[$(tag_query kafka-broker-id), VolumeId,
+      Attachments[0].InstanceId, State, AvailabilityZone, Size, CreateTime, VolumeType, Iops, Throughput, $(tag_query kafka-cluster-id),
+      $(tag_query kafka-backup), $(tag_query kafka-requires), $(tag_query kafka-restore)]") || exit
   listed_volumes=$listed
   own=$(select_rows "$VOLUME_COLUMNS" all "cluster_id=$OWN_IDS" <<< "$listed")
   DATA_VOLUMES=$(select_rows "$VOLUME_COLUMNS" all broker!=None state!=error <<< "$own" | sort -n)
@@ -1211,9 +1205,9 @@ load_volumes() {
 
 load_snapshots() {
   SNAPSHOTS=$(aws ec2 describe-snapshots --owner-ids self --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
-    --query "Snapshots[].[${TAG/KEY/kafka-broker-id}, SnapshotId, StartTime, VolumeSize, VolumeId, State,
-      ${TAG/KEY/kafka-backup}, ${TAG/KEY/kafka-cluster-id}, ${TAG/KEY/kafka-final}, ${TAG/KEY/kafka-requires},
-      ${TAG/KEY/kafka-stage}]") || exit
+    --query "Snapshots[].[$(tag_query kafka-broker-id), SnapshotId, StartTime, VolumeSize, VolumeId, State,
+      $(tag_query kafka-backup), $(tag_query kafka-cluster-id), $(tag_query kafka-final), $(tag_query kafka-requires),
+      $(tag_query kafka-stage)]") || exit
   # Versions 1 and 2 of the AWS CLI write UTC differently.
   SNAPSHOTS=$(awk '{sub(/(Z|[+]00:00)$/, "", $3); print}' <<< "$SNAPSHOTS")
   FOREIGN_SNAPSHOTS=$(snapshots id "cluster_id!=$OWN_IDS None" broker!=None)
@@ -1651,7 +1645,7 @@ has_security_group() {
   vpc=$(or_empty 'no default VPC' find_vpc) || exit
   [ "$vpc" ] || return
   rows=$(aws ec2 describe-security-groups --filters "Name=group-name,Values=kafka-$CLUSTER" "Name=vpc-id,Values=$vpc" \
-    --query "SecurityGroups[].[${TAG/KEY/kafka-cluster-id}]") || exit
+    --query "SecurityGroups[].[$(tag_query kafka-cluster-id)]") || exit
   [ "$(select_rows id all "id=$OWN_IDS None" <<< "$rows")" ]
 }
 
@@ -1733,7 +1727,7 @@ has_own_hosts() {
     if [ $table = instances ]; then
       text=$(user_data "$id") || exit
     else
-      text=$(aws ec2 describe-volumes --volume-ids "$id" --query "Volumes[].[${TAG/KEY/Name}]") || exit
+      text=$(aws ec2 describe-volumes --volume-ids "$id" --query "Volumes[].[$(tag_query Name)]") || exit
     fi
     mentions_any "$host" <<< "$text" || return
   done 3<<< "$($table broker,id,zone broker!=None)"
@@ -2009,7 +2003,7 @@ refuse_unrelated() {
 # clusters_with_id TAG: prints the other clusters whose volumes have this cluster's ID in that tag.
 clusters_with_id() {
   if [ -z "$CLUSTER_ID" ]; then return; fi
-  aws ec2 describe-volumes --filters "Name=tag:$1,Values=$CLUSTER_ID" --query "Volumes[?State != 'deleting'].[${TAG/KEY/kafka-cluster}]" |
+  aws ec2 describe-volumes --filters "Name=tag:$1,Values=$CLUSTER_ID" --query "Volumes[?State != 'deleting'].[$(tag_query kafka-cluster)]" |
     select_rows cluster all "cluster!=$CLUSTER None" | sort -u | xargs
 }
 
@@ -2039,7 +2033,7 @@ neighbors_records() {
   records=$(address_records "$@") || exit
   if [ -z "$records" ]; then return; fi
   others=$(aws ec2 describe-instances --filters Name=tag-key,Values=kafka-cluster Name=instance-state-name,Values=pending,running,stopping,stopped \
-    --query "Reservations[].Instances[].[PrivateIpAddress, ${TAG/KEY/kafka-cluster}]") || exit
+    --query "Reservations[].Instances[].[PrivateIpAddress, $(tag_query kafka-cluster)]") || exit
   # Two VPCs can have the same addresses.
   select_rows 'address cluster' all "cluster!=$CLUSTER" "address!=$(instances address)" <<< "$others" | while read -r address cluster; do
     select_rows 'host ttl address' host "address=$address" <<< "$records" | awk -v cluster="$cluster" '{print $1, cluster}'
@@ -3156,8 +3150,8 @@ untagged_candidates() {
   if [ "$IDENTITY" = volume ]; then tagged=$named; fi
   listed=$(aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running,stopping,stopped \
     --query "Reservations[].Instances[?!($tagged)][].[InstanceId, Placement.AvailabilityZone,
-      BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId, BlockDeviceMappings[1].Ebs.VolumeId, ${TAG/KEY/aws:ec2launchtemplate:id},
-      !(Tags[?Key=='kafka-cluster']), !($named || SecurityGroups[?GroupName=='kafka-$CLUSTER']), ${TAG/KEY/aws:autoscaling:groupName}]" |
+      BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId, BlockDeviceMappings[1].Ebs.VolumeId, $(tag_query aws:ec2launchtemplate:id),
+      !(Tags[?Key=='kafka-cluster']), !($named || SecurityGroups[?GroupName=='kafka-$CLUSTER']), $(tag_query aws:autoscaling:groupName)]" |
     select_rows "$columns" all "id!=$(instances id) $FOREIGN_INSTANCES") || exit
   if [ -z "$listed" ]; then return; fi
   templates=$(or_skip 'untagged instances' aws ec2 describe-launch-templates --query 'LaunchTemplates[].[LaunchTemplateId, LaunchTemplateName]' |
@@ -3613,7 +3607,7 @@ find_security_group() {
   if [ -z "$RULES" ]; then return; fi
   vpc=$(find_vpc) || exit
   row=$(aws ec2 describe-security-groups --filters "Name=group-name,Values=kafka-$CLUSTER" "Name=vpc-id,Values=$vpc" \
-    --query "SecurityGroups[].[GroupId, ${TAG/KEY/kafka-cluster}, ${TAG/KEY/kafka-cluster-id}, Description]") || exit
+    --query "SecurityGroups[].[GroupId, $(tag_query kafka-cluster), $(tag_query kafka-cluster-id), Description]") || exit
   if [ -z "$row" ]; then return; fi
   read -r id tag cluster_id description <<< "$row"
   if [[ $cluster_id != None && -z $INSTANCES ]]; then check_owner "kafka-cluster-id $cluster_id" "the security group $id"; fi
@@ -3932,7 +3926,7 @@ modify_volume() {
 # pasted commands may lack the cluster's tag, but then has its instances or launch template.
 own_group_size() {
   local row size tag template
-  row=$(describe_group "$1" "[DesiredCapacity, ${TAG/KEY/kafka-cluster}, LaunchTemplate.LaunchTemplateName]") || exit
+  row=$(describe_group "$1" "[DesiredCapacity, $(tag_query kafka-cluster), LaunchTemplate.LaunchTemplateName]") || exit
   if [ -z "$row" ]; then return; fi
   read -r size tag template <<< "$row"
   if [[ $tag = "$CLUSTER" || $(instances id "group=$1") || "$templates " = *" $template "* ]]; then
@@ -4034,7 +4028,7 @@ load_pasted_group() {
   local rows own=$CLUSTER-brokers subnets
   if [[ -z $NEEDS_OWN_GROUP || $group_state ]]; then return; fi
   rows=$(aws autoscaling describe-auto-scaling-groups --query "AutoScalingGroups[?!Status && (Tags[?Key=='kafka-cluster' && Value=='$CLUSTER'] ||
-    contains($GROUP_TEMPLATE.LaunchTemplateName, '$own'))].[AutoScalingGroupName, DesiredCapacity, ${TAG/KEY/kafka-created-by}]") || exit
+    contains($GROUP_TEMPLATE.LaunchTemplateName, '$own'))].[AutoScalingGroupName, DesiredCapacity, $(tag_query kafka-created-by)]") || exit
   pasted_group=$(select_rows 'name size creator' name size!=0 <<< "$rows" | first)
   if [ "$(select_rows 'name size creator' name "name=$own" creator=kafka-cloud-init <<< "$rows")" ]; then
     group_state=ours pasted_group=$own
@@ -6159,11 +6153,11 @@ run_shell() {
 
 # has_agent INSTANCE...: whether every instance is online in Systems Manager.
 has_agent() {
-  local states ids=$*
+  local states
   if [ "${all_online-}" ]; then return; fi
-  states=$(aws ssm describe-instance-information --filters "Key=InstanceIds,Values=${ids// /,}" \
+  states=$(aws ssm describe-instance-information --filters "Key=InstanceIds,Values=$(tr ' ' , <<< "$*")" \
     --query 'InstanceInformationList[].[PingStatus]' 2> "$scratch/$1.denied") || return
-  : > "$scratch/$1.denied"
+  rm "$scratch/$1.denied"
   [ "$(grep -cx Online <<< "$states")" = $# ]
 }
 
@@ -6182,7 +6176,7 @@ MOST_REPLY_PIECES=200
 
 # Runs on the node, with a command, a certificate and PIECE_LENGTH as its arguments. AWS stores the output for 30 days, so the node encrypts
 # it. The reply is OUTPUT:STATUS:ERRORS on standard output, because the agent adds its own text to standard error. A long reply is saved
-# instead, and the script prints "saved FILE LENGTH". It is sent in single quotes, so it must contain none.
+# instead, and the script prints "saved FILE LENGTH".
 AGENT_SCRIPT='set -o pipefail
 encrypt() { gzip | openssl smime -encrypt -aes256 -binary -outform DER <(echo "$1") | base64 -w 0; }
 reply=$(
@@ -6196,7 +6190,7 @@ run_by_agent() {
   # A compromised node controls its reply, and bash would run a command that it finds in place of a number.
   local reply output status errors saved='^saved ([^ ]+) ([1-9][0-9]*)'
   create_reply_key
-  reply=$(send_command "$1" "bash -c '$AGENT_SCRIPT' cluster.sh $(quote "$2") '$(< "$scratch/reply.pem")' $PIECE_LENGTH") || return
+  reply=$(send_command "$1" "bash -c $(quote "$AGENT_SCRIPT") cluster.sh $(quote "$2") '$(cat "$scratch/reply.pem")' $PIECE_LENGTH") || return
   if [[ $reply =~ $saved ]]; then reply=$(fetch_reply "$1" "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}") || return; fi
   IFS=: read -r output status errors <<< "$reply"
   [ "$status" ] || { log "the node's reply is incomplete" && return 255; }
@@ -6480,7 +6474,7 @@ load_former_instances() {
   local disks rows
   disks=$(instances disk broker=None "disk!=None $(volumes id) $(restore_volumes id)" | paste -sd , -)
   rows=${disks:+$(aws ec2 describe-volumes --filters "Name=volume-id,Values=$disks" \
-    --query "Volumes[].[${TAG/KEY/kafka-broker-id}, VolumeId, State, ${TAG/KEY/Name}]")} || exit
+    --query "Volumes[].[$(tag_query kafka-broker-id), VolumeId, State, $(tag_query Name)]")} || exit
   FORMER_INSTANCES=$(while read -r broker disk state host; do
     [[ $broker = None || $state = error ]] || continue
     # A volume is named after its broker's host, unless the user has created it.
@@ -8881,7 +8875,7 @@ call_node() {
   local functions call start file=/run/kafka-node.call.$$.$RANDOM time_limit=${time_limit:-$(at_most 120)}
   # Only the functions are compressed and encoded, so that the history of Systems Manager shows which one was called.
   functions=$(gzip -n <<< "$node_functions" | encode)
-  printf -v call '%q ' "${@:2}"
+  call=$(printf '%q ' "${@:2}")
   if ((${#call} > PIECE_LENGTH)); then
     # Give the pieces' names equal lengths, so that the shell lists them in order.
     for ((start = 0; start < ${#call}; start += PIECE_LENGTH)); do

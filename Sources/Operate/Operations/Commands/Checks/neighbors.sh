@@ -2,7 +2,7 @@
 # clusters_with_id TAG: prints the other clusters whose volumes have this cluster's ID in that tag.
 clusters_with_id() {
   if [ -z "$CLUSTER_ID" ]; then return; fi
-  aws ec2 describe-volumes --filters "Name=tag:$1,Values=$CLUSTER_ID" --query "Volumes[?State != 'deleting'].[${TAG/KEY/kafka-cluster}]" |
+  aws ec2 describe-volumes --filters "Name=tag:$1,Values=$CLUSTER_ID" --query "Volumes[?State != 'deleting'].[$(tag_query kafka-cluster)]" |
     select_rows cluster all "cluster!=$CLUSTER None" | sort -u | xargs
 }
 
@@ -32,7 +32,7 @@ neighbors_records() {
   records=$(address_records "$@") || exit
   if [ -z "$records" ]; then return; fi
   others=$(aws ec2 describe-instances --filters Name=tag-key,Values=kafka-cluster Name=instance-state-name,Values=pending,running,stopping,stopped \
-    --query "Reservations[].Instances[].[PrivateIpAddress, ${TAG/KEY/kafka-cluster}]") || exit
+    --query "Reservations[].Instances[].[PrivateIpAddress, $(tag_query kafka-cluster)]") || exit
   # Two VPCs can have the same addresses.
   select_rows 'address cluster' all "cluster!=$CLUSTER" "address!=$(instances address)" <<< "$others" | while read -r address cluster; do
     select_rows 'host ttl address' host "address=$address" <<< "$records" | awk -v cluster="$cluster" '{print $1, cluster}'

@@ -28,8 +28,8 @@ untagged_candidates() {
   if [ "$IDENTITY" = volume ]; then tagged=$named; fi
   listed=$(aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running,stopping,stopped \
     --query "Reservations[].Instances[?!($tagged)][].[InstanceId, Placement.AvailabilityZone,
-      BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId, BlockDeviceMappings[1].Ebs.VolumeId, ${TAG/KEY/aws:ec2launchtemplate:id},
-      !(Tags[?Key=='kafka-cluster']), !($named || SecurityGroups[?GroupName=='kafka-$CLUSTER']), ${TAG/KEY/aws:autoscaling:groupName}]" |
+      BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId, BlockDeviceMappings[1].Ebs.VolumeId, $(tag_query aws:ec2launchtemplate:id),
+      !(Tags[?Key=='kafka-cluster']), !($named || SecurityGroups[?GroupName=='kafka-$CLUSTER']), $(tag_query aws:autoscaling:groupName)]" |
     select_rows "$columns" all "id!=$(instances id) $FOREIGN_INSTANCES") || exit
   if [ -z "$listed" ]; then return; fi
   templates=$(or_skip 'untagged instances' aws ec2 describe-launch-templates --query 'LaunchTemplates[].[LaunchTemplateId, LaunchTemplateName]' |

@@ -128,7 +128,7 @@ has_security_group() {
   vpc=$(or_empty 'no default VPC' find_vpc) || exit
   [ "$vpc" ] || return
   rows=$(aws ec2 describe-security-groups --filters "Name=group-name,Values=kafka-$CLUSTER" "Name=vpc-id,Values=$vpc" \
-    --query "SecurityGroups[].[${TAG/KEY/kafka-cluster-id}]") || exit
+    --query "SecurityGroups[].[$(tag_query kafka-cluster-id)]") || exit
   [ "$(select_rows id all "id=$OWN_IDS None" <<< "$rows")" ]
 }
 
@@ -210,7 +210,7 @@ has_own_hosts() {
     if [ $table = instances ]; then
       text=$(user_data "$id") || exit
     else
-      text=$(aws ec2 describe-volumes --volume-ids "$id" --query "Volumes[].[${TAG/KEY/Name}]") || exit
+      text=$(aws ec2 describe-volumes --volume-ids "$id" --query "Volumes[].[$(tag_query Name)]") || exit
     fi
     mentions_any "$host" <<< "$text" || return
   done 3<<< "$($table broker,id,zone broker!=None)"

@@ -26,8 +26,8 @@ aws() {
   exit_if_signed_out
   if [ "$verbose" ]; then log "+ aws $*"; fi
   if is_dry_run && ! is_planning_call "$@"; then fail "internal error: a dry run must not call aws $1 $2."; fi
-  # Use `exec`, not `command`: with `command`, bash 3.2 (macOS) exits even on errors that the caller handles.
-  { error=$(if [ "$cli_home" ]; then export HOME=$cli_home; fi && exec aws "$@" 2>&1 >&3 3>&-) || status=$?; } 3>&1
+  # Use `env`, not `command`: with `command`, bash 3.2 (macOS) exits even on errors that the caller handles.
+  { error=$(env ${cli_home:+"HOME=$cli_home"} aws "$@" 2>&1 >&3 3>&-) || status=$?; } 3>&1
   # The Free Tier API is called in us-east-1, which does not know the valid credentials of other partitions.
   if ((status)) && [[ $error =~ $EXPIRED || ($error =~ $UNKNOWN && $1 != freetier) ]]; then
     echo "$error" > "$scratch/signed-out"

@@ -18,12 +18,7 @@ fail() {
   log "cluster.sh: $*"
   exit 1
 }
-# Reads all input, so that its writer gets no SIGPIPE.
-first() {
-  local line
-  if IFS='' read -r line; then printf '%s\n' "$line"; else printf %s "$line"; fi
-  while read -r line; do :; done
-}
+first() { sed -n 1p; }
 has_option() { [[ "$options " = *" $1 "* ]]; }
 is_dry_run() { has_option --dry-run; }
 at_most() { echo $((PATIENCE < $1 ? PATIENCE : $1)); }

@@ -15,8 +15,7 @@ missing_brokers() { nodes broker "broker!=$(instances broker)" | xargs; }
 group_state=''
 # groups_of BROKERS: prints the Auto Scaling groups that the deployment gives these brokers, if any.
 groups_of() { if [[ $SCALING_GROUPS || $group_state = ours ]]; then nodes directory "broker=$1" | uniq | sed "s/^/$CLUSTER-/"; fi; }
-# ${TAG/KEY/Name} is the query for the value of the tag Name.
-TAG="Tags[?Key=='KEY']|[0].Value"
+tag_query() { echo "Tags[?Key=='$1']|[0].Value"; }
 
 listed_instances='' listed_volumes=''
 # The restored volumes that count as data volumes even before they have the tag kafka-broker-id (see start-order.sh).
@@ -48,9 +47,9 @@ load_resources() {
   load_volumes
   listed=$(relist "$listed_instances" aws ec2 describe-instances --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
     Name=instance-state-name,Values=pending,running,stopping,stopped,shutting-down \
-    --query "Reservations[].Instances[].[${TAG/KEY/kafka-broker-id}, InstanceId, State.Name, PrivateIpAddress, InstanceType,
-      ${TAG/KEY/aws:autoscaling:groupName}, Placement.AvailabilityZone, ${TAG/KEY/kafka-cluster-id}, LaunchTime, ImageId,
-      SubnetId, VpcId, BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId, ${TAG/KEY/kafka-stopped},
+    --query "Reservations[].Instances[].[$(tag_query kafka-broker-id), InstanceId, State.Name, PrivateIpAddress, InstanceType,
+      $(tag_query aws:autoscaling:groupName), Placement.AvailabilityZone, $(tag_query kafka-cluster-id), LaunchTime, ImageId,
+      SubnetId, VpcId, BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId, $(tag_query kafka-stopped),
       join(',', SecurityGroups[].GroupId || ['None'])]") || exit
   listed_instances=$listed
   FOREIGN_INSTANCES=$(select_rows "$INSTANCE_COLUMNS" id "cluster_id!=$OWN_IDS" state!=shutting-down <<< "$listed")
@@ -69,9 +68,9 @@ load_resources() {
 load_volumes() {
   local listed own
   listed=$(relist "$listed_volumes" aws ec2 describe-volumes --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
-    --query "Volumes[?State != 'deleting' && !(Attachments[0].DeleteOnTermination)].[${TAG/KEY/kafka-broker-id}, VolumeId,
-      Attachments[0].InstanceId, State, AvailabilityZone, Size, CreateTime, VolumeType, Iops, Throughput, ${TAG/KEY/kafka-cluster-id},
-      ${TAG/KEY/kafka-backup}, ${TAG/KEY/kafka-requires}, ${TAG/KEY/kafka-restore}]") || exit
+    --query "Volumes[?State != 'deleting' && !(Attachments[0].DeleteOnTermination)].[$(tag_query kafka-broker-id), VolumeId,
+      Attachments[0].InstanceId, State, AvailabilityZone, Size, CreateTime, VolumeType, Iops, Throughput, $(tag_query kafka-cluster-id),
+      $(tag_query kafka-backup), $(tag_query kafka-requires), $(tag_query kafka-restore)]") || exit
   listed_volumes=$listed
   own=$(select_rows "$VOLUME_COLUMNS" all "cluster_id=$OWN_IDS" <<< "$listed")
   DATA_VOLUMES=$(select_rows "$VOLUME_COLUMNS" all broker!=None state!=error <<< "$own" | sort -n)
@@ -85,9 +84,9 @@ load_volumes() {
 
 load_snapshots() {
   SNAPSHOTS=$(aws ec2 describe-snapshots --owner-ids self --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
-    --query "Snapshots[].[${TAG/KEY/kafka-broker-id}, SnapshotId, StartTime, VolumeSize, VolumeId, State,
-      ${TAG/KEY/kafka-backup}, ${TAG/KEY/kafka-cluster-id}, ${TAG/KEY/kafka-final}, ${TAG/KEY/kafka-requires},
-      ${TAG/KEY/kafka-stage}]") || exit
+    --query "Snapshots[].[$(tag_query kafka-broker-id), SnapshotId, StartTime, VolumeSize, VolumeId, State,
+      $(tag_query kafka-backup), $(tag_query kafka-cluster-id), $(tag_query kafka-final), $(tag_query kafka-requires),
+      $(tag_query kafka-stage)]") || exit
   # Versions 1 and 2 of the AWS CLI write UTC differently.
   SNAPSHOTS=$(awk '{sub(/(Z|[+]00:00)$/, "", $3); print}' <<< "$SNAPSHOTS")
   FOREIGN_SNAPSHOTS=$(snapshots id "cluster_id!=$OWN_IDS None" broker!=None)

@@ -16,11 +16,11 @@ run_shell() {
 
 # has_agent INSTANCE...: whether every instance is online in Systems Manager.
 has_agent() {
-  local states ids=$*
+  local states
   if [ "${all_online-}" ]; then return; fi
-  states=$(aws ssm describe-instance-information --filters "Key=InstanceIds,Values=${ids// /,}" \
+  states=$(aws ssm describe-instance-information --filters "Key=InstanceIds,Values=$(tr ' ' , <<< "$*")" \
     --query 'InstanceInformationList[].[PingStatus]' 2> "$scratch/$1.denied") || return
-  : > "$scratch/$1.denied"
+  rm "$scratch/$1.denied"
   [ "$(grep -cx Online <<< "$states")" = $# ]
 }
 
@@ -39,7 +39,7 @@ MOST_REPLY_PIECES=200
 
 # Runs on the node, with a command, a certificate and PIECE_LENGTH as its arguments. AWS stores the output for 30 days, so the node encrypts
 # it. The reply is OUTPUT:STATUS:ERRORS on standard output, because the agent adds its own text to standard error. A long reply is saved
-# instead, and the script prints "saved FILE LENGTH". It is sent in single quotes, so it must contain none.
+# instead, and the script prints "saved FILE LENGTH".
 AGENT_SCRIPT='set -o pipefail
 encrypt() { gzip | openssl smime -encrypt -aes256 -binary -outform DER <(echo "$1") | base64 -w 0; }
 reply=$(
@@ -53,7 +53,7 @@ run_by_agent() {
   # A compromised node controls its reply, and bash would run a command that it finds in place of a number.
   local reply output status errors saved='^saved ([^ ]+) ([1-9][0-9]*)'
   create_reply_key
-  reply=$(send_command "$1" "bash -c '$AGENT_SCRIPT' cluster.sh $(quote "$2") '$(< "$scratch/reply.pem")' $PIECE_LENGTH") || return
+  reply=$(send_command "$1" "bash -c $(quote "$AGENT_SCRIPT") cluster.sh $(quote "$2") '$(cat "$scratch/reply.pem")' $PIECE_LENGTH") || return
   if [[ $reply =~ $saved ]]; then reply=$(fetch_reply "$1" "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}") || return; fi
   IFS=: read -r output status errors <<< "$reply"
   [ "$status" ] || { log "the node's reply is incomplete" && return 255; }

@@ -14,7 +14,7 @@ call_node() {
   local functions call start file=/run/kafka-node.call.$$.$RANDOM time_limit=${time_limit:-$(at_most 120)}
   # Only the functions are compressed and encoded, so that the history of Systems Manager shows which one was called.
   functions=$(gzip -n <<< "$node_functions" | encode)
-  printf -v call '%q ' "${@:2}"
+  call=$(printf '%q ' "${@:2}")
   if ((${#call} > PIECE_LENGTH)); then
     # Give the pieces' names equal lengths, so that the shell lists them in order.
     for ((start = 0; start < ${#call}; start += PIECE_LENGTH)); do

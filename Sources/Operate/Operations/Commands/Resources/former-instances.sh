@@ -9,7 +9,7 @@ load_former_instances() {
   local disks rows
   disks=$(instances disk broker=None "disk!=None $(volumes id) $(restore_volumes id)" | paste -sd , -)
   rows=${disks:+$(aws ec2 describe-volumes --filters "Name=volume-id,Values=$disks" \
-    --query "Volumes[].[${TAG/KEY/kafka-broker-id}, VolumeId, State, ${TAG/KEY/Name}]")} || exit
+    --query "Volumes[].[$(tag_query kafka-broker-id), VolumeId, State, $(tag_query Name)]")} || exit
   FORMER_INSTANCES=$(while read -r broker disk state host; do
     [[ $broker = None || $state = error ]] || continue
     # A volume is named after its broker's host, unless the user has created it.

@@ -3,7 +3,7 @@
 # pasted commands may lack the cluster's tag, but then has its instances or launch template.
 own_group_size() {
   local row size tag template
-  row=$(describe_group "$1" "[DesiredCapacity, ${TAG/KEY/kafka-cluster}, LaunchTemplate.LaunchTemplateName]") || exit
+  row=$(describe_group "$1" "[DesiredCapacity, $(tag_query kafka-cluster), LaunchTemplate.LaunchTemplateName]") || exit
   if [ -z "$row" ]; then return; fi
   read -r size tag template <<< "$row"
   if [[ $tag = "$CLUSTER" || $(instances id "group=$1") || "$templates " = *" $template "* ]]; then

@@ -10,7 +10,7 @@ load_pasted_group() {
   local rows own=$CLUSTER-brokers subnets
   if [[ -z $NEEDS_OWN_GROUP || $group_state ]]; then return; fi
   rows=$(aws autoscaling describe-auto-scaling-groups --query "AutoScalingGroups[?!Status && (Tags[?Key=='kafka-cluster' && Value=='$CLUSTER'] ||
-    contains($GROUP_TEMPLATE.LaunchTemplateName, '$own'))].[AutoScalingGroupName, DesiredCapacity, ${TAG/KEY/kafka-created-by}]") || exit
+    contains($GROUP_TEMPLATE.LaunchTemplateName, '$own'))].[AutoScalingGroupName, DesiredCapacity, $(tag_query kafka-created-by)]") || exit
   pasted_group=$(select_rows 'name size creator' name size!=0 <<< "$rows" | first)
   if [ "$(select_rows 'name size creator' name "name=$own" creator=kafka-cloud-init <<< "$rows")" ]; then
     group_state=ours pasted_group=$own

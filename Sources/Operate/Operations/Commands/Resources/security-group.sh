@@ -97,7 +97,7 @@ find_security_group() {
   if [ -z "$RULES" ]; then return; fi
   vpc=$(find_vpc) || exit
   row=$(aws ec2 describe-security-groups --filters "Name=group-name,Values=kafka-$CLUSTER" "Name=vpc-id,Values=$vpc" \
-    --query "SecurityGroups[].[GroupId, ${TAG/KEY/kafka-cluster}, ${TAG/KEY/kafka-cluster-id}, Description]") || exit
+    --query "SecurityGroups[].[GroupId, $(tag_query kafka-cluster), $(tag_query kafka-cluster-id), Description]") || exit
   if [ -z "$row" ]; then return; fi
   read -r id tag cluster_id description <<< "$row"
   if [[ $cluster_id != None && -z $INSTANCES ]]; then check_owner "kafka-cluster-id $cluster_id" "the security group $id"; fi
