@@ -107,7 +107,7 @@ class SmallCluster(MovingWorkstation):
 small_scenario = partial(scenario, profile="orders", options=settings("delivery=[launch-template]"))
 
 
-@small_scenario("restore-combined", "`restore` completes with combined controllers, when the newest snapshot's node is late", fast=True)
+@small_scenario("restore-combined", "`restore` completes with combined controllers, when the newest snapshot's node is late")
 def restore_combined(lab: Lab) -> None:
     restore(lab, SmallCluster(lab, "--asg", "broker"), move_on)
     expect("between" in lab.machines[0].out("kafka-node tool kafka-topics --list").split(), True, "whether the newest metadata has won")
