@@ -2237,7 +2237,7 @@ plan_risks() {
   done <<< "$1"
 }
 
-# Whoever rendered over the deployed files has seen the change in render's warnings. Other files may undo a change that nobody here has seen.
+# A user who rendered over the deployed files has seen the change in render's warnings. Other files may undo a change that nobody here has seen.
 plan_older_files() {
   if [ ! -e "$scratch/plan/risky" ] || are_files_current; then return; fi
   if are_files_known_to_be_old; then
