@@ -21,7 +21,7 @@ producer.flush()
 """
 
 
-@scenario("tutorial-avro", "the printed Python code writes Avro while the first registry is silent, but not without its certificate", after="tutorial-records")
+@scenario("tutorial-avro", "the printed Python code writes Avro while the first registry is silent, but not without its certificate", after="tutorial-late")
 def write_avro(lab: Lab, user: ConnectedWorkstation) -> None:
     first, second, _ = sorted(lab.machines, key=lambda machine: machine.node.id)
     rule, directory = "PREROUTING -t mangle -p tcp --dport 8085 -j DROP", user.secrets("client")
@@ -39,7 +39,7 @@ def write_avro(lab: Lab, user: ConnectedWorkstation) -> None:
         user.on_node(second, "systemctl stop registry; docker start schema-registry")
 
 
-@scenario("tutorial-streams", "a user of `init --users` purges the repartition topic of Kafka Streams, and its denial can be logged", after="tutorial-records")
+@scenario("tutorial-streams", "a user of `init --users` purges the repartition topic of Kafka Streams, and its denial can be logged", after="tutorial-late")
 def purge(lab: Lab, user: ConnectedWorkstation) -> None:
     user.shell("kafka-cloud-init init other --dev --secure --users sorter")
     sorter = re.search(r"^    sorter:\n(?:    .*\n)+", user.shell("cat profiles/other.yaml; rm profiles/other.yaml"), re.M)[0]

@@ -85,6 +85,16 @@ def running(machine: Machine) -> list[str]:
     return sorted(machine.out("systemctl -q is-active docker && docker ps -f name=broker -f name=zookeeper --format '{{.Names}}'").split())
 
 
+def wait_for_space_check(machine: Machine) -> None:
+    """kafka-room sleeps between its checks. So a whole check has run once it has begun to sleep twice more."""
+    sleeps = set()
+
+    def has_checked() -> bool:
+        sleeps.update(machine.out("pgrep --exact sleep --parent $(systemctl show -P MainPID kafka-room)").split())
+        return len(sleeps) > 2
+    machine.wait_until(has_checked, "a check of the free space")
+
+
 @scenario("full-volume", "a full volume stops the broker but not ZooKeeper; neither a companion, a little space nor a power loss starts it, "
           "but releasing the reserve does", after="extended", fast=True)
 def full_volume(lab: Lab, machine: Machine) -> Machine:
@@ -92,7 +102,8 @@ def full_volume(lab: Lab, machine: Machine) -> Machine:
     machine.wait_for_console("stopping broker: /data is full.*delete /data/reserve")
     machine.wait_until(lambda: running(machine) == ["zookeeper"], "only ZooKeeper to run")
     expect(machine.out("ls /data/kafka-data/.kafka_cleanshutdown"), "/data/kafka-data/.kafka_cleanshutdown", "the mark of a clean shutdown")
-    machine.out("truncate -s -12M /data/filler; sleep 7")
+    machine.out("truncate -s -12M /data/filler")
+    wait_for_space_check(machine)
     expect_match(machine.out("kafka-node services"), "broker is not running", "starting the companions")
     expect(running(machine), ["zookeeper"], "the containers at 98%")
 

@@ -1,4 +1,6 @@
 """Accidents of the tutorial's cluster, and their procedures in docs/recover.md."""
+import time
+
 from . import checks, manual, tutorial  # noqa: F401
 from .blank import HAS_STARTED, HELD
 from .checks import expect, expect_match
@@ -13,10 +15,13 @@ def nodes(lab: Lab) -> list[Machine]:
     return sorted(lab.machines, key=lambda machine: machine.node.id)
 
 
-def crash_brokers(machines: list[Machine]) -> None:
-    """The pause lets each broker's session expire. A broker that has crashed is no eligible leader replica either (KIP-966)."""
+def crash_brokers(lab: Lab, machines: list[Machine]) -> None:
+    """Each broker's session expires before the next one crashes. A broker that has crashed is no eligible leader replica either (KIP-966)."""
     for machine in machines:
-        machine.out("docker kill broker; sleep 12")
+        # The active controller logs this (ReplicationControlManager in Kafka).
+        search = f"docker logs --since {time.time():.3f} controller 2>&1 | grep 'Fencing broker {machine.node.id} .*session has timed out'"
+        machine.out("docker kill broker")
+        checks.wait_until(lambda search=search: any(one.out(search) for one in lab.machines), 120, f"broker {machine.node.id} to be fenced")
 
 
 def start_brokers(machines: list[Machine]) -> None:
@@ -36,7 +41,7 @@ def expect_recovery(lab: Lab, user: ConnectedWorkstation) -> None:
     lab.note(f"all {len(user.records)} acknowledged records read back")
 
 
-@scenario("tutorial-two-down", "two instances fail, and the manual's steps bring both back without a restart of the third", after="tutorial-records")
+@scenario("tutorial-two-down", "two instances fail, and the manual's steps bring both back without a restart of the third", after="tutorial-late")
 def bring_two_back(lab: Lab, user: ConnectedWorkstation) -> None:
     third, *failed = nodes(lab)
     start_time = "docker inspect -f '{{.State.StartedAt}}' broker"
@@ -52,7 +57,7 @@ def bring_two_back(lab: Lab, user: ConnectedWorkstation) -> None:
 
 
 @scenario("tutorial-lost-volume", "the manual's steps terminate the instance of a failed volume during writes, and its successor copies all records",
-          after="tutorial-records")
+          after="tutorial-late")
 def replace_volume(lab: Lab, user: ConnectedWorkstation) -> None:
     old = nodes(lab)[1]
     volume = old.volumes["data"].id
@@ -66,10 +71,10 @@ def replace_volume(lab: Lab, user: ConnectedWorkstation) -> None:
     expect({len(in_sync) for _, in_sync in user.client.replicas("payments")}, {3}, "the in-sync replicas")
 
 
-@scenario("tutorial-election", "the last in-sync replica loses its volume; its next instance waits, and starts after `elect-leaders`", after="tutorial-records")
+@scenario("tutorial-election", "the last in-sync replica loses its volume; its next instance waits, and starts after `elect-leaders`", after="tutorial-late")
 def elect(lab: Lab, user: ConnectedWorkstation) -> None:
     *others, last = nodes(lab)
-    crash_brokers([*others, last])
+    crash_brokers(lab, [*others, last])
     start_brokers(others)
     last.shut_down = last.kill
     steps = "".join(manual.block("docs/by-hand.md", name) for name in ("untag-volume", "blank-volume", "terminate-broken"))

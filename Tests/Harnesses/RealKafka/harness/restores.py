@@ -73,11 +73,12 @@ def restore(lab: Lab, user: ConnectedWorkstation, between: Callable[[list[Machin
     return printed
 
 
-@scenario("tutorial-restore", "`restore` completes when the newest snapshot's node is late, and the oldest one's led all partitions", after="tutorial-records")
+@scenario("tutorial-restore", "`restore` completes when the newest snapshot's node is late, and the oldest one's led all partitions",
+          after="tutorial-late", fast=True)
 def restore_tutorial(lab: Lab, user: ConnectedWorkstation) -> None:
     def between(machines: list[Machine]) -> None:
         restart_leader(machines)
-        crash_brokers(machines[1:])
+        crash_brokers(lab, machines[1:])
     restore(lab, user, between)
     expect_match(nodes(lab)[0].console(), "step start failed: this broker has a copy", "the console of the node that had to wait")
     expect({machine.out("stat -c %a /data/kafka-data") for machine in lab.machines}, {"700"}, "the mode of the data directories")

@@ -28,17 +28,6 @@ def roll_with(user: ConnectedWorkstation, mistake: str) -> str:
     return user.shell("./output/orders/cluster.sh roll", status=1)
 
 
-@scenario("tutorial", "the secured Auto Scaling group is launched with a late node, and accepts a record from `connect` and from the Python producer",
-          profile="orders", options=settings("delivery=[launch-template]"), fast=True)
-def launch_with_late_node(lab: Lab) -> ConnectedWorkstation:
-    """The launch times out unless it prints what the first two nodes are waiting for."""
-    user = ConnectedWorkstation(lab)
-    user.is_last_node_late = lambda: not re.search(r"is retrying: step start failed: waiting for kafka-3.orders.internal:\d+\. Check", user.printed)
-    launch(lab, user)
-    user.is_last_node_late = lambda: False
-    return user
-
-
 def launch(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
     checks.need_client()
     user.create_files()
@@ -62,11 +51,22 @@ def launch(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
     return user
 
 
-@scenario("tutorial-records", "the tutorial's cluster is launched, and gets records", profile="orders", options=settings("delivery=[launch-template]"))
-def launch_with_records(lab: Lab) -> ConnectedWorkstation:
-    user = launch(lab, ConnectedWorkstation(lab))
+@scenario("tutorial-late", "the secured Auto Scaling group is launched with a late node, and accepts records from `connect`, Python and Java",
+          profile="orders", options=settings("delivery=[launch-template]"), fast=True)
+def launch_with_late_node(lab: Lab) -> ConnectedWorkstation:
+    """The launch times out unless it prints what the first two nodes are waiting for."""
+    user = ConnectedWorkstation(lab)
+    user.is_last_node_late = lambda: not re.search(r"is retrying: step start failed: waiting for kafka-3.orders.internal:\d+\. Check", user.printed)
+    launch(lab, user)
+    user.is_last_node_late = lambda: False
     user.records += user.client.acknowledged(user.client.produce("payments", 300, keys=30), 300)[0]
     return user
+
+
+@scenario("tutorial", "the secured Auto Scaling group is launched, and accepts a record from `connect` and from the Python producer",
+          profile="orders", options=settings("delivery=[launch-template]"))
+def launch_on_time(lab: Lab) -> ConnectedWorkstation:
+    return launch(lab, ConnectedWorkstation(lab))
 
 
 @scenario("tutorial-user", "a user is added during writes, without a restart, and gets only its own ACLs", after="tutorial")
