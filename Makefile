@@ -42,11 +42,12 @@ test: ## run the linters and all tests except those in Tests/slow-suites.txt
 timed-%:
 	@Scripts/timed $(times) $* $(MAKE) --no-print-directory $*
 
+# SKIP: a pattern of tests to leave out.
 slow-test: test-build test-tools $(cached-runtime) ## run the tests in Tests/slow-suites.txt
 	Scripts/install-packages slow-test
 	Scripts/install-python-tools aws
 	Scripts/fetch-cp-all-in-one $(plain) || echo "Could not fetch Confluent's compose files, so their tests are skipped."
-	Scripts/run-tests --skip-build --slow
+	Scripts/run-tests --skip-build --slow $(if $(SKIP),--skip '$(SKIP)')
 
 test-all: test slow-test ## run both
 

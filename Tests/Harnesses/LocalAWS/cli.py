@@ -91,6 +91,10 @@ def reuse_arguments(events, operation):
 
 def reuse_clients(session):
     """All clients share one object of credentials, which each call fills in."""
+    from botocore.config import Config
+
+    # At idle priority, the API can get no CPU time for longer than the default of 60 seconds.
+    patient = Config(read_timeout=900)
     create, clients = session.create_client, {}
     session.set_credentials("none", "none")
     credentials = session.get_credentials()
@@ -105,7 +109,7 @@ def reuse_clients(session):
         retries = [os.environ.get(name) for name in ("AWS_MAX_ATTEMPTS", "AWS_RETRY_MODE")]
         key = repr((arguments, options, retries, session.get_config_variable("region")))
         if key not in clients:
-            clients[key] = create(*arguments, **options)
+            clients[key] = create(*arguments, **options | {"config": patient.merge(options.get("config") or Config())})
             # Version 2 lets all clients share a list of the events whose plugins are loaded, but loads them into only one client.
             events = clients[key].meta.events
             getattr(events, "_emitter", events)._init_cache = {}
