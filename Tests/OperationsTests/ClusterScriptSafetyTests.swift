@@ -59,6 +59,31 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
+  func `delete keeps all volumes while one final snapshot is pending, and after it has failed`() throws {
+    let outcome = try runLaunched(
+      """
+      volumes > data
+      printf '%s\\n' pending pending error > lab/states
+      echo 'if [[ $2 = describe-snapshots ]] && grep -q create-snapshot "$LAB/calls"; then
+        "$real" "$@" | sed "/^2/s/completed/$(head -n 1 "$LAB/states")/"
+        sed -i 1d "$LAB/states"
+        exit
+      fi' > lab/replies
+      failed cluster --yes delete --and-data | sed -E 's/snap-[0-9a-f]+/SNAPSHOT/' | named error
+      named unseen < lab/states
+      tagged describe-volumes --query 'Volumes[].[VolumeId]' | sort | comm -13 - data | named deleted
+      """
+    )
+    #expect(outcome.status == 0, "\(outcome.errors)")
+    #expect(
+      outcome.lines(named: "error")
+        == ["cluster.sh: the snapshot SNAPSHOT failed, so no volume was deleted. Run this command again."]
+    )
+    #expect(outcome.lines(named: "unseen").isEmpty)
+    #expect(outcome.lines(named: "deleted").isEmpty)
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
   func `roll checks before it deploys, and restores the compose file of a broker that does not start`() throws {
     let outcome = try run(
       """
