@@ -35,23 +35,23 @@ extension ClusterScriptTests {
       # One snapshot of this day failed.
       back_up 2026-12-22T03:00
       aws ec2 delete-snapshot --snapshot-id $(awk 'NR == 2 {print $1}' of-2026-12-22T03:00)
-      cluster restore | sed 's/broker [123]/broker ID/'
+      cluster restore | sed 's/broker [123]/broker ID/' | named backups
       for typo in 2026-12-20T3:01 2026-13-12 2026-12-20T04:00+02:00; do
-        cluster restore $typo || true
+        fails cluster restore $typo
         grep -qF "invalid time $typo" lab/said || echo "accepted $typo"
       done
-      failed cluster restore 2026-12-19
-      failed cluster restore 2026-12-22
+      failed cluster restore 2026-12-19 | named 'too early'
+      failed cluster restore 2026-12-22 | named 'incomplete backup'
       instances | cmp - first
       fault 'ec2 terminate-instances --instance*' 'An error occurred (RequestLimitExceeded): Request limit exceeded'
-      failed cluster --yes restore 2026-12-20
+      failed cluster --yes restore 2026-12-20 | named 'throttled restore'
       # Until it is finished, no command gives the brokers blank volumes.
-      failed cluster launch
+      failed cluster launch | named launch
       rm lab/fail
-      cluster --yes restore 2026-12-20 | sed 's/vol-[0-9a-f]*/VOLUME/; s/created .*/created/' || tail -n 5 lab/said >&2
+      cluster --yes restore 2026-12-20 | sed 's/vol-[0-9a-f]*/VOLUME/; s/created .*/created/' | named 'resumed restore'
       has 2026-12-20T03:00
-      instances | comm -12 - first | wc -l
-      instances | wc -l
+      instances | comm -12 - first | wc -l | named 'old instances'
+      instances | wc -l | named instances
       tagged describe-volumes Name=tag-key,Values=kafka-restore --query 'Volumes[].[VolumeId]' | sort | cmp - data
       """
     // Terraform's resident provider works only in the shared account.
@@ -59,24 +59,22 @@ extension ClusterScriptTests {
       try form == "terraform"
       ? run("cluster launch > /dev/null\n\(script)", "back", "delivery: [terraform]\nroute53: {zone_id: Z0123456789}")
       : runLaunched(script, form)
-    let kept = (1...3).map { "  broker \($0): VOLUME, 100 GiB, created\n" }.joined()
-    #expect(
-      outcome.output == """
-        2026-12-20T03:00
-        2026-12-21T03:00
-        2026-12-22T03:00, without broker ID
-        cluster.sh: no backup up to 2026-12-19 includes all brokers. Run SELF restore to list the backups.
-        cluster.sh: cancelled. To confirm without a prompt, pass --yes.
-        An error occurred (RequestLimitExceeded): Request limit exceeded
-        cluster.sh: a restore was interrupted. To finish it, run: SELF restore 2026-12-20T03:00
-        Restored the cluster to 2026-12-20T03:00 (UTC). These volumes hold the previous data, and are billed until you delete them:
-        \(kept)0
-        3
-
-        """,
-      "\(outcome.errors)"
-    )
-    #expect(outcome.status == 0, "\(outcome.errors)")
+    let kept = (1...3).map { "  broker \($0): VOLUME, 100 GiB, created" }.joined(separator: "\n")
+    outcome.expectResults([
+      "backups": "2026-12-20T03:00\n2026-12-21T03:00\n2026-12-22T03:00, without broker ID",
+      "too early": """
+      cluster.sh: no backup up to 2026-12-19 includes all brokers. Run SELF restore to list the backups.
+      """,
+      "incomplete backup": Self.cancelled(without: "--yes"),
+      "throttled restore": Self.throttled,
+      "launch": "cluster.sh: a restore was interrupted. To finish it, run: SELF restore 2026-12-20T03:00",
+      "resumed restore": """
+      Restored the cluster to 2026-12-20T03:00 (UTC). These volumes hold the previous data, and are billed until you delete them:
+      \(kept)
+      """,
+      "old instances": "0",
+      "instances": "3",
+    ])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -87,12 +85,15 @@ extension ClusterScriptTests {
       instances > first
       back_up 2026-12-20T03:00
       aws ec2 delete-tags --resources $(volumes | head -n 1) --tags Key=kafka-broker-id
-      cluster --yes restore 2026-12-20 > /dev/null || tail -n 5 lab/said >&2
-      instances | comm -12 - first | wc -l
-      instances | wc -l
+      cluster --yes restore 2026-12-20 > /dev/null
+      instances | comm -12 - first | wc -l | named 'old instances'
+      instances | wc -l | named instances
       """
     )
-    #expect(outcome.output == "0\n3\n", "\(outcome.errors)")
+    outcome.expectResults([
+      "old instances": "0",
+      "instances": "3",
+    ])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -113,59 +114,58 @@ extension ClusterScriptTests {
       back_up 2026-12-20T03:00
       # AWS starts the snapshots of one backup within an hour.
       sed -i '2s/T03:00/T03:40/' lab/times
-      failed cluster restore 2026-12-20T03:20
-      cluster restore
+      failed cluster restore 2026-12-20T03:20 | named 'too early'
+      cluster restore | named backups
       echo UPDATE_ROLLBACK_FAILED > lab/state
-      failed cluster --yes restore 2026-12-20 | sed 's/ Fix .*//'
-      PROTECTED=yes failed cluster --yes restore 2026-12-20
+      failed cluster --yes restore 2026-12-20 | sed 's/ Fix .*//' | named 'failed stack'
+      PROTECTED=yes failed cluster --yes restore 2026-12-20 | named 'protected instance'
       fault 'ec2 terminate-instances --dry-run*' 'An error occurred (UnauthorizedOperation): You are not authorized'
-      failed cluster --yes restore 2026-12-20
-      failed cluster replace 1
+      failed cluster --yes restore 2026-12-20 | named 'denied restore'
+      failed cluster replace 1 | named 'denied replace'
       rm lab/fail
       instances | cmp - first
-      volumes | wc -l
+      volumes | wc -l | named volumes
       # The backup has a broker that is no longer in the profile.
       rm -r output/back-early/broker-4
       draw
       : > lab/said
-      cluster --yes restore 2026-12-20 > /dev/null || tail -n 5 lab/said >&2
-      grep -o 'Broker 4 is not restored.*' lab/said
-      grep -c 'delete-tags.*kafka-broker-id' lab/calls
-      instances | comm -12 - first | wc -l
+      cluster --yes restore 2026-12-20 > /dev/null
+      grep -o 'Broker 4 is not restored.*' lab/said | named 'removed broker'
+      grep -c 'delete-tags.*kafka-broker-id' lab/calls | named untaggings
+      instances | comm -12 - first | wc -l | named 'old instances'
       # Another restore is interrupted, and the cluster is deleted instead.
       fault 'ec2 terminate-instances --instance*' 'An error occurred (RequestLimitExceeded): Request limit exceeded'
-      failed cluster --yes restore 2026-12-20
+      failed cluster --yes restore 2026-12-20 | named 'throttled restore'
       rm lab/fail
       printf 'UPDATE_IN_PROGRESS\\nUPDATE_IN_PROGRESS\\n' > lab/state
-      cluster --yes delete --and-data > /dev/null || tail -n 5 lab/said >&2
-      grep -c 'earlier operation on the stack' lab/said
+      cluster --yes delete --and-data > /dev/null
+      grep -c 'earlier operation on the stack' lab/said | named 'waits for the stack'
       [ ! -s lab/state ]
-      tagged describe-volumes --query 'Volumes[].[VolumeId]' | wc -l
+      tagged describe-volumes --query 'Volumes[].[VolumeId]' | wc -l | named 'volumes after delete'
       """,
       "back-early",
       "delivery: [cloudformation]"
     )
-    #expect(
-      outcome.output == """
-        cluster.sh: no backup up to 2026-12-20T03:20 includes all brokers. Run SELF restore to list the backups.
-        2026-12-20T03:40
-        cluster.sh: the rollback of stack kafka-back-early failed.
-        cluster.sh: INSTANCE has termination protection. To turn it off, run: aws ec2 modify-instance-attribute --region ap-northeast-2 \
-        --instance-id INSTANCE --no-disable-api-termination
-        cluster.sh: An error occurred (UnauthorizedOperation): You are not authorized
-        cluster.sh: An error occurred (UnauthorizedOperation): You are not authorized
-        4
-        Broker 4 is not restored, because it is no longer in the profile.
-        1
-        0
-        An error occurred (RequestLimitExceeded): Request limit exceeded
-        1
-        0
-
-        """,
-      "\(outcome.errors)"
-    )
-    #expect(outcome.status == 0, "\(outcome.errors)")
+    outcome.expectResults([
+      "too early": """
+      cluster.sh: no backup up to 2026-12-20T03:20 includes all brokers. Run SELF restore to list the backups.
+      """,
+      "backups": "2026-12-20T03:40",
+      "failed stack": "cluster.sh: the rollback of stack kafka-back-early failed.",
+      "protected instance": """
+      cluster.sh: INSTANCE has termination protection. To turn it off, run: aws ec2 modify-instance-attribute --region ap-northeast-2 \
+      --instance-id INSTANCE --no-disable-api-termination
+      """,
+      "denied restore": "cluster.sh: An error occurred (UnauthorizedOperation): You are not authorized",
+      "denied replace": "cluster.sh: An error occurred (UnauthorizedOperation): You are not authorized",
+      "volumes": "4",
+      "removed broker": "Broker 4 is not restored, because it is no longer in the profile.",
+      "untaggings": "1",
+      "old instances": "0",
+      "throttled restore": Self.throttled,
+      "waits for the stack": "1",
+      "volumes after delete": "0",
+    ])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -175,50 +175,49 @@ extension ClusterScriptTests {
       \(Self.snapshots)
       volumes > data
       back_up 2026-12-20T03:00
-      cluster --yes restore 2026-12-20 > /dev/null || tail -n 5 lab/said >&2
+      cluster --yes restore 2026-12-20 > /dev/null
       instances > second
       volumes > restored
-      cluster launch > /dev/null || tail -n 5 lab/said >&2
+      cluster launch > /dev/null
       instances | cmp - second
       volumes | cmp - restored
       # The same time again starts a new restore.
-      cluster --yes restore 2026-12-20T03:00 > /dev/null || tail -n 5 lab/said >&2
+      cluster --yes restore 2026-12-20T03:00 > /dev/null
       has 2026-12-20T03:00
-      volumes | comm -12 - restored | wc -l
+      volumes | comm -12 - restored | wc -l | named 'reused volumes'
       # The volumes that the first restore set aside can be restored, unless they are attached elsewhere.
       time=$(cluster restore | sed -n 's/, volumes set aside//p' | head -n 1)
       zone=$(aws ec2 describe-volumes --volume-ids $(head -n 1 data) --query 'Volumes[].[AvailabilityZone]' --output text)
       other=$(aws ec2 run-instances --image-id $IMAGE --placement AvailabilityZone=$zone --query 'Instances[].InstanceId' --output text)
       aws ec2 attach-volume --device /dev/sdx --instance-id $other --volume-id $(head -n 1 data) > /dev/null
-      failed cluster --yes restore $time
+      failed cluster --yes restore $time | named 'attached volume'
       aws ec2 detach-volume --device /dev/sdx --instance-id $other --volume-id $(head -n 1 data) > /dev/null
-      cluster --yes restore ${time}Z > /dev/null || tail -n 5 lab/said >&2
-      failed cluster --yes restore $time | sed "s/$time/TIME/"
+      cluster --yes restore ${time}Z > /dev/null
+      failed cluster --yes restore $time | sed "s/$time/TIME/" | named 'repeated return'
       volumes | cmp - data
-      instances | wc -l
+      instances | wc -l | named instances
       # The printed command deletes the cluster's snapshots, and spares that of another cluster with the same name.
       aws ec2 create-snapshot --volume-id $(head -n 1 data) --tag-specifications \
         "ResourceType=snapshot,Tags=[{Key=kafka-cluster,Value=$CLUSTER},{Key=kafka-cluster-id,Value=other}]" > /dev/null
       cluster --yes delete --and-data > /dev/null
-      tagged describe-volumes --query 'Volumes[].[VolumeId]' | wc -l
+      tagged describe-volumes --query 'Volumes[].[VolumeId]' | wc -l | named 'volumes after delete'
       eval "$(grep delete-snapshot lab/said)"
-      tagged describe-snapshots --query 'Snapshots[].[SnapshotId]' | wc -l
+      tagged describe-snapshots --query 'Snapshots[].[SnapshotId]' | wc -l | named 'spared snapshots'
       """,
       "autoscaling"
     )
-    #expect(
-      outcome.output == """
-        0
-        cluster.sh: VOLUME is attached to INSTANCE, which is not part of this cluster. Detach it first.
-        cluster.sh: the backup of TIME was already restored, and no longer exists. Run SELF restore to list the backups.
-        3
-        0
-        1
-
-        """,
-      "\(outcome.errors)"
-    )
-    #expect(outcome.status == 0, "\(outcome.errors)")
+    outcome.expectResults([
+      "reused volumes": "0",
+      "attached volume": """
+      cluster.sh: VOLUME is attached to INSTANCE, which is not part of this cluster. Detach it first.
+      """,
+      "repeated return": """
+      cluster.sh: the backup of TIME was already restored, and no longer exists. Run SELF restore to list the backups.
+      """,
+      "instances": "3",
+      "volumes after delete": "0",
+      "spared snapshots": "1",
+    ])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -230,32 +229,33 @@ extension ClusterScriptTests {
       volumes > first
       back_up 2026-12-20T03:00
       back_up 2026-12-21T03:00
-      cluster --yes restore 2026-12-20 > /dev/null || tail -n 5 lab/said >&2
+      cluster --yes restore 2026-12-20 > /dev/null
       volumes > second
       time=$(cluster restore | sed -n 's/, volumes set aside//p')
       # A return to the set-aside volumes is interrupted twice: before the brokers lose their volumes, and after.
       fault 'ec2 create-tags*old/*' 'An error occurred (RequestLimitExceeded): Request limit exceeded'
-      failed cluster --yes restore $time
+      failed cluster --yes restore $time | named 'first interruption'
       rm lab/fail
-      cluster launch > /dev/null || tail -n 5 lab/said >&2
+      cluster launch > /dev/null
       aside | cmp - first
       fault 'ec2 terminate-instances --instance*' 'An error occurred (RequestLimitExceeded): Request limit exceeded'
-      failed cluster --yes restore $time
+      failed cluster --yes restore $time | named 'second interruption'
       rm lab/fail
       # A different backup can be restored instead.
-      cluster --yes restore 2026-12-21 > /dev/null || tail -n 5 lab/said >&2
+      cluster --yes restore 2026-12-21 > /dev/null
       has 2026-12-21T03:00
       aside | cmp - <(sort first second)
       # The brokers could have used these volumes after the deployment, so they are listed with the time when they were set aside again.
       time=$(cluster restore | sed -n 's/, volumes set aside//p' | tail -n 1)
-      cluster --yes restore $time > /dev/null || tail -n 5 lab/said >&2
+      cluster --yes restore $time > /dev/null
       volumes | cmp - first
       """,
       "autoscaling"
     )
-    let refused = "An error occurred (RequestLimitExceeded): Request limit exceeded\n"
-    #expect(outcome.output == refused + refused, "\(outcome.errors)")
-    #expect(outcome.status == 0, "\(outcome.errors)")
+    outcome.expectResults([
+      "first interruption": Self.throttled,
+      "second interruption": Self.throttled,
+    ])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -268,7 +268,7 @@ extension ClusterScriptTests {
       fault 'dlm *' 'An error occurred (AccessDeniedException): not authorized'
       cluster launch --no-wait
       draw --set backup.days=7
-      failed cluster launch --no-wait
+      failed cluster launch --no-wait | named 'denied launch'
       # Another launch creates the role first.
       rm lab/fail
       aws dlm create-default-role --resource-type snapshot > /dev/null || true
@@ -276,43 +276,38 @@ extension ClusterScriptTests {
       for days in 7 30; do
         draw --set backup.days=$days
         : > lab/calls
-        cluster launch --no-wait || tail -n 5 lab/said >&2
-        grep -oE '^dlm [a-z]*-lifecycle-policy' lab/calls
+        cluster launch --no-wait
+        grep -oE '^dlm [a-z]*-lifecycle-policy' lab/calls | named calls
         policy=$(aws dlm get-lifecycle-policies --target-tags kafka-backup=run-backed-up --query 'Policies[].PolicyId' --output text)
-        aws dlm get-lifecycle-policy --policy-id $policy | grep -oE '"Interval": '$days
+        aws dlm get-lifecycle-policy --policy-id $policy | grep -oE '"Interval": '$days | named retention
       done
       # Only the plan's call fails.
       fault 'dlm get-lifecycle-policy *Days*' 'An error occurred (InternalServerException)'
       draw --set backup.days=1
-      failed cluster launch --no-wait | grep -o 'its retention was not changed'
-      aws dlm get-lifecycle-policy --policy-id $policy | grep -o '"Interval": 30'
+      failed cluster launch --no-wait | grep -o 'its retention was not changed' | named 'failed plan'
+      aws dlm get-lifecycle-policy --policy-id $policy | grep -o '"Interval": 30' | named 'retention after the failure'
       # Root volumes are not tagged.
-      marked
+      marked | named 'tagged volumes'
       draw
       : > lab/calls
-      cluster launch --no-wait || tail -n 5 lab/said >&2
-      grep -oE '^dlm [a-z]*-lifecycle-policy' lab/calls
-      marked
+      cluster launch --no-wait
+      grep -oE '^dlm [a-z]*-lifecycle-policy' lab/calls | named 'calls without backups'
+      marked | named 'tagged volumes without backups'
       """,
       "run-backed-up"
     )
-    #expect(
-      outcome.output == """
-        cluster.sh: the backup policy could not be set up, but all else is done. Fix this error, then run SELF launch: \
-        An error occurred (AccessDeniedException): not authorized
-        dlm create-lifecycle-policy
-        "Interval": 7
-        dlm update-lifecycle-policy
-        "Interval": 30
-        its retention was not changed
-        "Interval": 30
-        3
-        dlm delete-lifecycle-policy
-        0
-
-        """,
-      "\(outcome.errors)"
-    )
-    #expect(outcome.status == 0, "\(outcome.errors)")
+    outcome.expectResults([
+      "denied launch": """
+      cluster.sh: the backup policy could not be set up, but all else is done. Fix this error, then run SELF launch: \
+      An error occurred (AccessDeniedException): not authorized
+      """,
+      "calls": "dlm create-lifecycle-policy\ndlm update-lifecycle-policy",
+      "retention": "\"Interval\": 7\n\"Interval\": 30",
+      "failed plan": "its retention was not changed",
+      "retention after the failure": "\"Interval\": 30",
+      "tagged volumes": "3",
+      "calls without backups": "dlm delete-lifecycle-policy",
+      "tagged volumes without backups": "0",
+    ])
   }
 }

@@ -21,17 +21,19 @@ extension ClusterScriptTests {
       back_up 2026-12-21T03:00
       instances > first
       draw
-      count() { : > lab/said; cluster "$@" --dry-run > /dev/null || true; echo "$1: $(grep -c 'template lacks a fix' lab/said)"; }
-      count replace 1; count restore 2026-12-21
+      count() { : > lab/said; cluster "$@" --dry-run > /dev/null || true; grep -c 'template lacks a fix' lab/said || true; }
+      count replace 1 | named replace
+      count restore 2026-12-21 | named restore
       cluster launch --no-wait
-      count replace 1
+      count replace 1 | named 'replace after launch'
       instances | cmp - first
       """#
     let more = "services: [controller, broker]\nsecurity: {}\nuser_data_form: \(form)"
     let outcome = try run(script, "fix-\(form)", more)
-    #expect(
-      outcome.status == 0 && outcome.output == "replace: 1\nrestore: 1\nreplace: 0\n",
-      "\(outcome.output)\(outcome.errors)"
-    )
+    outcome.expectResults([
+      "replace": "1",
+      "restore": "1",
+      "replace after launch": "0",
+    ])
   }
 }

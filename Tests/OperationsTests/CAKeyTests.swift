@@ -177,15 +177,18 @@ extension ClusterScriptTests {
       before=$(instances)
       draw --set 'security={plaintext: everybody}'
       fault 'ssm put-parameter --key-id*' 'An error occurred (InternalServerError)'
-      failed cluster roll --yes | grep -o InternalServerError
+      failed cluster roll --yes | grep -o InternalServerError | named error
       [ "$before" = "$(instances)" ]
       rm lab/fail
       cluster roll --yes > /dev/null
-      aws ssm get-parameter --name /kafka-cloud-init/shop --query Parameter.Version
+      aws ssm get-parameter --name /kafka-cloud-init/shop --query Parameter.Version | named 'version of the CA'
       """,
       "cloudformation"
     )
-    #expect(outcome.output == "InternalServerError\n1\n", "\(outcome.errors)")
+    outcome.expectResults([
+      "error": "InternalServerError",
+      "version of the CA": "1",
+    ])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -197,19 +200,24 @@ extension ClusterScriptTests {
       before=$(instances; volumes)
       key=$(aws kms list-aliases --output text --query "Aliases[?AliasName=='alias/kafka-shop'].[TargetKeyId]")
       aws kms disable-key --key-id $key
-      for command in 'replace 1' 'restore 2026-12-21'; do failed cluster $command --dry-run | grep -o disabled; done
+      for command in 'replace 1' 'restore 2026-12-21'; do failed cluster $command --dry-run | grep -o disabled | named "$command"; done
       aws kms schedule-key-deletion --key-id $key > /dev/null
-      failed cluster restore 2026-12-21 --dry-run | grep -o 'If the key no longer exists' || true
+      failed cluster restore 2026-12-21 --dry-run | grep -o 'If the key no longer exists' | named 'key pending deletion'
       aws ssm delete-parameter --name /kafka-cloud-init/shop
-      failed cluster replace 1 | grep -o 'does not exist' || true
+      failed cluster replace 1 | grep -o 'does not exist' | named 'deleted parameter'
       draw --allow-zone-change 2 --set 'nodes.zones=[ap-northeast-2a, ap-northeast-2c, ap-northeast-2c]'
-      failed cluster relocate 2 --blank-volumes | grep -o 'has been deleted'
+      failed cluster relocate 2 --blank-volumes | grep -o 'has been deleted' | named relocate
       [ "$before" = "$(instances; volumes)" ]
       """,
       "launch-template",
       "security: {}"
     )
-    #expect(outcome.output == "disabled\ndisabled\nIf the key no longer exists\ndoes not exist\nhas been deleted\n")
-    #expect(outcome.status == 0, "\(outcome.errors)")
+    outcome.expectResults([
+      "replace 1": "disabled",
+      "restore 2026-12-21": "disabled",
+      "key pending deletion": "If the key no longer exists",
+      "deleted parameter": "does not exist",
+      "relocate": "has been deleted",
+    ])
   }
 }

@@ -25,12 +25,13 @@ extension ClusterScriptTests {
       """,
       "from-init"
     )
-    try #require(outcome.status == 0, "\(outcome.errors)")
-    #expect(outcome.lines(named: "launch") == ["All brokers are up"])
-    #expect(outcome.lines(named: "roll") == ["All brokers are up to date."])
-    #expect(outcome.lines(named: "kept instances") == [])
-    #expect(outcome.lines(named: "changed volumes") == [])
-    #expect(outcome.lines(named: "types") == ["m5.xlarge", "m5.xlarge", "m5.xlarge"])
+    outcome.expectResults([
+      "launch": "All brokers are up",
+      "roll": Self.upToDate,
+      "kept instances": "",
+      "changed volumes": "",
+      "types": "m5.xlarge\nm5.xlarge\nm5.xlarge",
+    ])
   }
 
   /// Leaves one broker, so that a test makes few calls.
@@ -57,15 +58,16 @@ extension ClusterScriptTests {
         cluster replace 1 | named replace
         cluster --yes delete --and-data | cut -d . -f 1 | named delete
         kill $!
-      done
+      done | sort -u
       """,
       "versions",
       "delivery: [cloudformation]"
     )
-    try #require(outcome.status == 0, "\(outcome.errors)")
-    #expect(Set(outcome.lines(named: "launch")) == ["All brokers are up"])
-    #expect(outcome.lines(named: "replace") == [])
-    #expect(Set(outcome.lines(named: "delete")) == ["Deleted versions and its volumes"])
+    outcome.expectResults([
+      "launch": "All brokers are up",
+      "replace": "",
+      "delete": "Deleted versions and its volumes",
+    ])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -101,10 +103,11 @@ extension ClusterScriptTests {
       """,
       "settings"
     )
-    try #require(outcome.status == 0, "\(outcome.errors)")
-    #expect(outcome.lines(named: "backups") == ["2026-12-20T03:00"])
-    #expect(outcome.lines(named: "refusal") == ["EC2 would reject the new instance of broker 1"])
-    #expect(outcome.lines(named: "files") == ["home/.aws/cli/alias", "home/.aws/config", "home/.aws/credentials"])
+    outcome.expectResults([
+      "backups": "2026-12-20T03:00",
+      "refusal": "EC2 would reject the new instance of broker 1",
+      "files": "home/.aws/cli/alias\nhome/.aws/config\nhome/.aws/credentials",
+    ])
   }
 
   private static let resumption = "1 To resume, sign in again, then run this command again."
@@ -140,32 +143,25 @@ extension ClusterScriptTests {
       has 2026-12-20T03:00
       expiring 'ec2 wait instance-terminated*' replace 1
       expiring 'ssm delete-parameter*' launch
-      instances | named instances
+      instances | wc -l | named instances
       """,
       "expiring",
       "delivery: [autoscaling]\nbackup: {days: 7}"
     )
-    try #require(outcome.status == 0, "\(outcome.errors)")
-    for interruption in [
-      "launch at service-quotas *", "launch at dlm *", "launch at ssm send-command*",
-      "status at ssm describe-instance-information*",
-      "status at ssm get-command-invocation*", "status at ec2 describe-snapshots*", "roll at ssm send-command*",
-      "restore at ec2 wait instance-terminated*",
-    ] {
-      #expect(outcome.lines(named: interruption) == [Self.resumption], "\(interruption)")
-    }
-    #expect(
-      outcome.lines(named: "replace at ec2 wait instance-terminated*") == [
-        "1 To resume, sign in again, then run SELF launch."
-      ]
-    )
-    #expect(
-      outcome.lines(named: "launch at ssm delete-parameter*") == [
-        "0 The command has finished; sign in again before the next one."
-      ]
-    )
-    #expect(outcome.lines(named: "other advice") == [])
-    #expect(outcome.lines(named: "instances").count == 3)
+    outcome.expectResults([
+      "launch at service-quotas *": Self.resumption,
+      "launch at dlm *": Self.resumption,
+      "launch at ssm send-command*": Self.resumption,
+      "status at ssm describe-instance-information*": Self.resumption,
+      "status at ssm get-command-invocation*": Self.resumption,
+      "status at ec2 describe-snapshots*": Self.resumption,
+      "roll at ssm send-command*": Self.resumption,
+      "restore at ec2 wait instance-terminated*": Self.resumption,
+      "replace at ec2 wait instance-terminated*": "1 To resume, sign in again, then run SELF launch.",
+      "launch at ssm delete-parameter*": "0 The command has finished; sign in again before the next one.",
+      "other advice": "",
+      "instances": "3",
+    ])
   }
 
   // From botocore's exceptions.py and credentials.py, and the "Common errors" of the EC2, STS and Systems Manager API references.
@@ -187,7 +183,6 @@ extension ClusterScriptTests {
   )
   func `every kind of expired credentials is recognized`(error: String) throws {
     let outcome = try run("\(Self.expiring)\necho \"\(error)\" > lab/expiry; expiring 'sts *' status", "expired")
-    #expect(outcome.lines(named: "status at sts *") == [Self.resumption], "\(outcome.errors)")
-    #expect(outcome.lines(named: "other advice") == [])
+    outcome.expectResults(["status at sts *": Self.resumption, "other advice": ""])
   }
 }

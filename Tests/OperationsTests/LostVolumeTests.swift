@@ -26,7 +26,7 @@ extension ClusterScriptTests {
     arguments: [
       // A compromised node claims to be another broker.
       "give_id 1; untag",
-      "untag; fault 'autoscaling terminate-*' Denied 'ec2 terminate-*' Denied; failed cluster replace 2 --blank-volumes > /dev/null; rm lab/fail",
+      "untag; fault 'autoscaling terminate-*' Denied 'ec2 terminate-*' Denied; fails cluster replace 2 --blank-volumes > /dev/null; rm lab/fail",
       "give_id 2; untag; detach",
       "give_id 2; untag; aws ec2 delete-tags --resources $VOLUME --tags Key=Name",
     ]
@@ -35,13 +35,17 @@ extension ClusterScriptTests {
     let outcome = try runInGroup(
       """
       \(accident)
-      cluster replace 2 --blank-volumes --dry-run | grep -c "terminate $old"
+      cluster replace 2 --blank-volumes --dry-run | grep -c "terminate $old" | named 'planned terminations'
       cluster replace 2 --blank-volumes
-      is_running
-      select_broker 2 | masked
+      is_running | named 'old instances'
+      select_broker 2 | masked | named selection
       """
     )
-    #expect(outcome.output == "1\n0\nbroker 2: instance INSTANCE, data volume VOLUME\n", "\(outcome.errors)")
+    outcome.expectResults([
+      "planned terminations": "1",
+      "old instances": "0",
+      "selection": "broker 2: instance INSTANCE, data volume VOLUME",
+    ])
   }
 
   @Test(
@@ -63,11 +67,14 @@ extension ClusterScriptTests {
     let outcome = try runInGroup(
       """
       untag; select_broker 3 > /dev/null; untag
-      failed cluster \(command) 2 --blank-volumes | grep -o 'broker 3 either'
-      volumes | wc -l
+      failed cluster \(command) 2 --blank-volumes | grep -o 'broker 3 either' | named refusal
+      volumes | wc -l | named volumes
       """
     )
-    #expect(outcome.output == "broker 3 either\n1\n", "\(outcome.errors)")
+    outcome.expectResults([
+      "refusal": "broker 3 either",
+      "volumes": "1",
+    ])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -77,24 +84,32 @@ extension ClusterScriptTests {
       give_id ''; untag; detach
       echo 'list_brokers() { :; }; docker() { return 1; }; timeout() { return 1; }' >> lab/$old/node.env
       cluster replace 2 --blank-volumes
-      is_running
-      select_broker 2 | grep -c $old
+      is_running | named 'old instances'
+      select_broker 2 | grep -c $old | named 'selections of the old instance'
       """
     )
-    #expect(outcome.output == "1\n1\n", "\(outcome.errors)")
+    outcome.expectResults([
+      "old instances": "1",
+      "selections of the old instance": "1",
+    ])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `with two brokers down, replace names the procedure at once, and waits`() throws {
     let outcome = try runInGroup(
       """
-      echo 2 > lab/down; cluster replace 2 --dry-run > /dev/null; grep -c majority lab/said || true
-      echo 3 >> lab/down; failed cluster replace 2 | cut -d . -f 2
-      grep -o 'no node sees brokers 2, 3,.*A lost majority' lab/said | wc -l
-      is_running
+      echo 2 > lab/down; cluster replace 2 --dry-run > /dev/null; grep -c majority lab/said | named 'hints with one broker down' || true
+      echo 3 >> lab/down; failed cluster replace 2 | cut -d . -f 2 | named error
+      grep -o 'no node sees brokers 2, 3,.*A lost majority' lab/said | wc -l | named hints
+      is_running | named 'old instances'
       """
     )
-    #expect(outcome.output == "0\nsh: timed out: broker 3 is not registered\n1\n1\n", "\(outcome.errors)")
+    outcome.expectResults([
+      "hints with one broker down": "0",
+      "error": "sh: timed out: broker 3 is not registered",
+      "hints": "1",
+      "old instances": "1",
+    ])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -119,16 +134,17 @@ extension ClusterScriptTests {
       echo "if [[ \\$* = *describe-instances*broker-id,Values=2* ]]; then exit; fi" > lab/replies
       select_broker 2 | cmp - before
       touch lab/no-claim; aws ec2 detach-volume --volume-id $VOLUME --instance-id $INSTANCE --device /dev/sdf > /dev/null
-      select_broker 2 | masked
+      select_broker 2 | masked | named detached
       rescue=$(aws ec2 run-instances --image-id ami-0123456789abcdef0 --placement AvailabilityZone=ap-northeast-2b --query 'Instances[0].InstanceId' --output text)
       aws ec2 attach-volume --volume-id $VOLUME --instance-id $rescue --device /dev/sdf > /dev/null
-      select_broker 2 | masked
+      select_broker 2 | masked | named 'attached elsewhere'
       """,
       form
     )
-    #expect(
-      outcome.output == String(repeating: "broker 2: instance None, data volume VOLUME\n", count: 2),
-      "\(outcome.errors)"
-    )
+    let selection = "broker 2: instance None, data volume VOLUME"
+    outcome.expectResults([
+      "detached": selection,
+      "attached elsewhere": selection,
+    ])
   }
 }

@@ -10,13 +10,19 @@ extension ClusterScriptTests {
       aws autoscaling update-auto-scaling-group --auto-scaling-group-name shop-broker-1 \
         --instance-maintenance-policy MinHealthyPercentage=100,MaxHealthyPercentage=110
       printf '*--instance-maintenance-policy*\\tUnknown options\\n' > lab/fail
-      cluster launch --no-wait && policy
+      cluster launch --no-wait
+      policy | named 'old CLI'
       rm lab/fail
-      cluster launch --no-wait && policy
-      grep -c 'Give the Auto Scaling group' lab/said
+      cluster launch --no-wait
+      policy | named 'new CLI'
+      grep -c 'Give the Auto Scaling group' lab/said | named 'planned changes'
       """,
       "autoscaling"
     )
-    #expect(outcome.output == "100\t0\t0\n0\t0\t0\n2\n", "\(outcome.errors)")
+    outcome.expectResults([
+      "old CLI": "100\t0\t0",
+      "new CLI": "0\t0\t0",
+      "planned changes": "2",
+    ])
   }
 }

@@ -26,22 +26,28 @@ extension ClusterScriptTests {
       """
       \(Self.stale)
       draw --set broker.log.retention.hours=24
-      cluster roll
-      grep -c 'DELETE records older than 1 day, which it now keeps for 7 days' lab/said
+      cluster roll | named 'shorter retention'
+      grep -c 'DELETE records older than 1 day, which it now keeps for 7 days' lab/said | named warnings
       keep
       draw
-      cluster roll
-      stale launch --no-wait
-      stale roll
-      { grep -l RETENTION_HOURS lab/i-*/docker-compose.yml || true; } | wc -l
+      cluster roll | named 'default retention'
+      stale launch --no-wait | named 'older launch'
+      stale roll | named 'older roll'
+      { grep -l RETENTION_HOURS lab/i-*/docker-compose.yml || true; } | wc -l | named 'changed nodes'
       stale roll --yes > /dev/null
-      grep -l RETENTION_HOURS lab/i-*/docker-compose.yml | wc -l
+      grep -l RETENTION_HOURS lab/i-*/docker-compose.yml | wc -l | named 'changed nodes after --yes'
       """
     )
-    let (done, asked) = (
-      "All brokers are up to date.\n", "Apply it from these files\nKafka will DELETE records older than 1 day\n"
-    )
-    #expect(outcome.output == "\(done)1\n\(done)\(asked)\(asked)0\n3\n", "\(outcome.errors)")
+    let question = "Apply it from these files\nKafka will DELETE records older than 1 day"
+    outcome.expectResults([
+      "shorter retention": Self.upToDate,
+      "warnings": "1",
+      "default retention": Self.upToDate,
+      "older launch": question,
+      "older roll": question,
+      "changed nodes": "0",
+      "changed nodes after --yes": "3",
+    ])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -51,19 +57,19 @@ extension ClusterScriptTests {
       \(Self.stale)
       keep
       for hours in 720 240 720 240; do rm -r output && draw --set broker.log.retention.hours=$hours && cluster launch --no-wait; done
-      grep -c 'do not record what' lab/said
+      grep -c 'do not record what' lab/said | named notes
       # A change that version 0.6 has rendered, which left no hashes.
       draw --set broker.log.retention.hours=200
       sed -i '/earlier_user_data/d; /"program"/s/: .*/: "0.6.0",/' output/shop/cluster.json
       draw --set broker.log.retention.hours=200 --set broker.num.io.threads=9
       cluster launch --no-wait
-      stale launch --no-wait
+      stale launch --no-wait | named question
       """
     )
-    #expect(
-      outcome.output == "2\nApply it from these files\nKafka will DELETE records older than 7 days\n",
-      "\(outcome.errors)"
-    )
+    outcome.expectResults([
+      "notes": "2",
+      "question": "Apply it from these files\nKafka will DELETE records older than 7 days",
+    ])
   }
 
   @Test func `a template is recognized although AWS returns question marks for other characters than ASCII`() throws {
@@ -92,24 +98,22 @@ extension ClusterScriptTests {
       rm -r output && mv launched output
       draw --set broker.num.io.threads=10
       cluster launch --no-wait
-      stale launch --no-wait | grep -v 'port [^9]'
+      stale launch --no-wait | grep -v 'port [^9]' | named question
       draw --set data.volume.size=200
       cluster launch --no-wait
-      stale launch --no-wait --yes
+      stale launch --no-wait --yes | named 'smaller volume'
       """,
       "older-\(form)",
       "delivery: [\(form)]\n" + (form == "terraform" ? "route53: {zone_id: Z0123456789}" : "")
     )
-    #expect(
-      outcome.output == """
-        Apply it from these files
-        OPEN port 9092 to 10.99.0.0/16.
-        The nodes GET ACCESS to AWS through the policy arn:aws:iam::aws:policy/CloudWatchAgentServerPolicy.
-        EBS cannot shrink it
-
-        """,
-      "\(outcome.errors)"
-    )
+    outcome.expectResults([
+      "question": """
+      Apply it from these files
+      OPEN port 9092 to 10.99.0.0/16.
+      The nodes GET ACCESS to AWS through the policy arn:aws:iam::aws:policy/CloudWatchAgentServerPolicy.
+      """,
+      "smaller volume": "EBS cannot shrink it",
+    ])
   }
 
   @Test(arguments: [

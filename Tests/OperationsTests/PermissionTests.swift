@@ -18,17 +18,17 @@ extension ClusterScriptTests {
       cluster launch --no-wait
       for role in $(roles); do
         aws iam get-role --role-name $role --query Role.PermissionsBoundary.PermissionsBoundaryArn --output text
-      done | uniq -c | xargs
+      done | uniq -c | xargs | named boundaries
       cluster delete --and-data --no-snapshot --yes > /dev/null
-      roles
+      roles | named 'roles after delete'
       """,
       "bound-\(form.prefix(4))",
       "delivery: [\(form)]\nsecurity: {}\ninstance: {permissions_boundary: '\(boundary)'}\n\(more)"
     )
-    #expect(
-      outcome.status == 0 && outcome.output.hasSuffix("\(form == "terraform" ? 3 : 4) \(boundary)\n"),
-      "\(outcome)"
-    )
+    outcome.expectResults([
+      "boundaries": "\(form == "terraform" ? 3 : 4) \(boundary)",
+      "roles after delete": "",
+    ])
   }
 
   /// Step 3 of "If a node is compromised" in SECURITY.md.
@@ -54,17 +54,21 @@ extension ClusterScriptTests {
       aws ec2 delete-tags --tags Key=kafka-cluster --resources $(tagged describe-security-groups --query 'SecurityGroups[].GroupId') \
         $(aws ec2 describe-launch-templates --query 'LaunchTemplates[].LaunchTemplateId' --output text)
       draw --set instance.type=m5.xlarge
-      DENIED_CALLS=$PWD/denied cluster launch --no-wait || grep -o -m 1 'ec2:Create[A-Za-z]*' denied
+      DENIED_CALLS=$PWD/denied cluster launch --no-wait || grep -o -m 1 'ec2:Create[A-Za-z]*' denied | named 'denied call'
       rm output/shop/iam/developer.json
       for _ in 1 2; do draw --set instance.type=m5.xlarge; done
-      grep -c Untagged output/shop/README.md
+      grep -c Untagged output/shop/README.md | named notes
       cluster launch --no-wait
       cluster delete --yes > /dev/null
       rm output/shop/iam/operator.json
       draw
-      grep -c Untagged output/shop/iam/operator.json || true
+      grep -c Untagged output/shop/iam/operator.json | named 'statements after delete' || true
       """
     )
-    #expect(outcome.output == "ec2:CreateLaunchTemplateVersion\n1\n0\n", "\(outcome)")
+    outcome.expectResults([
+      "denied call": "ec2:CreateLaunchTemplateVersion",
+      "notes": "1",
+      "statements after delete": "0",
+    ])
   }
 }

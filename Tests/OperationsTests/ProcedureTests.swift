@@ -24,8 +24,6 @@ extension ClusterScriptTests {
     "export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount())\n\(findRegion) > /dev/null\ntouch lab/no-claim"
   }
 
-  private static let upToDate = "All brokers are up to date.\n"
-
   @Test(.enabled(if: hasAWS, missingAWS), arguments: ["launch-template", "autoscaling"])
   func `security changes all at once, but only while Kafka is stopped on every node`(form: String) throws {
     let outcome = try runLaunched(
@@ -35,24 +33,21 @@ extension ClusterScriptTests {
       echo 'security: {}' >> cluster.yaml
       manual secure new-directory
       cluster shell 1 sudo kafka-node stop
-      failed cluster launch --no-wait | grep -o 'requires.*checked'
+      failed cluster launch --no-wait | grep -o 'requires.*checked' | named 'one node stopped'
       manual secure stop-all
-      INSTANCES=$(instances) manual secure replace-all | tail -n 1 | cut -d . -f 1
+      INSTANCES=$(instances) manual secure replace-all | tail -n 1 | cut -d . -f 1 | named replacement
       volumes | cmp - data
-      tags
-      roll_plan
+      tags | named tags
+      roll_plan | named plan
       """,
       form
     )
-    #expect(
-      outcome.output == """
-        requires security:off, but the rendered files have security:on, and render has not checked
-        All brokers are up
-        release:8.3/metadata:kraft-isolated/security:on/quorum:1+2+3
-        \(Self.upToDate)
-        """,
-      "\(outcome.errors)"
-    )
+    outcome.expectResults([
+      "one node stopped": "requires security:off, but the rendered files have security:on, and render has not checked",
+      "replacement": "All brokers are up",
+      "tags": "release:8.3/metadata:kraft-isolated/security:on/quorum:1+2+3",
+      "plan": Self.upToDate,
+    ])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -64,32 +59,30 @@ extension ClusterScriptTests {
       release() { sed -i "s/^release: .*/release: $1/" cluster.yaml; }
       rm -r output && release 8.1.0 && draw && cluster launch > /dev/null
       cp -r output/shop before
-      upgrade() { release 8.3.0 && draw && echo cp-kafka:8.3 > lab/fatal && ! cluster roll && tags | cut -d / -f 1 && release 8.1.0; }
-      upgrade
-      manual upgrade abandon
-      tags | cut -d / -f 1
-      upgrade
+      upgrade() { release 8.3.0 && draw && echo cp-kafka:8.3 > lab/fatal && fails cluster roll && tags | cut -d / -f 1 && release 8.1.0; }
+      upgrade | named 'first upgrade'
+      manual upgrade abandon | named 'roll from the profile'
+      tags | cut -d / -f 1 | named abandoned
+      upgrade | named 'second upgrade'
       cp output/shop/launched-in before && rm -r output/shop && cp -r before output/shop
-      cluster roll
-      upgrade
+      cluster roll | named 'roll from the old directory'
+      upgrade | named 'third upgrade'
       rm lab/fatal
       cp output/shop/broker-2/docker-compose.yml $(grep -l 'KAFKA_NODE_ID: 2$' lab/i-*/docker-compose.yml)
       draw
-      failed cluster roll | grep -o 'broker 2 requires.*checked'
+      failed cluster roll | grep -o 'broker 2 requires.*checked' | named refusal
       """,
       "shop"
     )
-    #expect(
-      outcome.output == """
-        release:8.3
-        \(Self.upToDate)release:8.1
-        release:8.3
-        \(Self.upToDate)release:8.3
-        broker 2 requires release:8.3, but the rendered files have release:8.1, and render has not checked
-
-        """,
-      "\(outcome.errors)"
-    )
+    outcome.expectResults([
+      "first upgrade": "release:8.3",
+      "roll from the profile": Self.upToDate,
+      "abandoned": "release:8.1",
+      "second upgrade": "release:8.3",
+      "roll from the old directory": Self.upToDate,
+      "third upgrade": "release:8.3",
+      "refusal": "broker 2 requires release:8.3, but the rendered files have release:8.1, and render has not checked",
+    ])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -112,7 +105,7 @@ extension ClusterScriptTests {
       """,
       "shop"
     )
-    #expect(outcome.status == 0 && outcome.output == Self.upToDate, "\(outcome)")
+    #expect(outcome.status == 0 && outcome.output == "\(Self.upToDate)\n", "\(outcome)")
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -123,27 +116,27 @@ extension ClusterScriptTests {
       \(Self.emptyAccount)
       ensemble() { draw --set release=7.9.8 --set "services={broker: {}, zookeeper: {on: [$1]}}"; }
       by_hand() { for id in 1 2 3; do EDIT="s/broker-1/broker-$id/; s/shell 1/shell $id/" manual old-releases ensemble; done; }
-      rm -r output && ensemble 1,2,3 && cluster launch --no-wait && roll_plan
+      rm -r output && ensemble 1,2,3 && cluster launch --no-wait && roll_plan | named plan
       ensemble 1,2 && by_hand && ensemble 1 && by_hand
       cluster launch --no-wait
-      tags
+      tags | named tags
       aws ec2 delete-tags --resources $(volumes) --tags Key=kafka-requires
       cp output/shop/launched-in . && rm -r output && draw && cp launched-in output/shop
-      failed cluster launch --no-wait | grep -o 'broker 1 requires.*checked'
+      failed cluster launch --no-wait | grep -o 'broker 1 requires.*checked' | named 'no tag'
       touch lab/no-agent lab/shut
-      failed cluster launch --no-wait
+      failed cluster launch --no-wait | named 'unreachable nodes'
       """,
       "shop"
     )
-    #expect(
-      outcome.output == """
-        \(Self.upToDate)release:7.9/metadata:zookeeper/security:off/quorum:1
-        broker 1 requires metadata:zookeeper release:7.9, but the rendered files have metadata:kraft-isolated release:8.3, and render has not checked
-        cluster.sh: cancelled. To confirm without a prompt, pass --yes.
-
-        """,
-      "\(outcome.errors)"
-    )
+    outcome.expectResults([
+      "plan": Self.upToDate,
+      "tags": "release:7.9/metadata:zookeeper/security:off/quorum:1",
+      "no tag": """
+      broker 1 requires metadata:zookeeper release:7.9, but the rendered files have metadata:kraft-isolated release:8.3, and render has \
+      not checked
+      """,
+      "unreachable nodes": Self.cancelled(without: "--yes"),
+    ])
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
@@ -153,25 +146,19 @@ extension ClusterScriptTests {
       cluster launch > /dev/null
       for step in 1 2; do cluster renew --authority; done
       touch lab/keeps-ca
-      failed cluster renew --authority | cut -d . -f 2
+      failed cluster renew --authority | cut -d . -f 2 | named error
       rm lab/keeps-ca
       cluster renew --authority
-      grep -c 'BEGIN CERT' lab/node/keys/ca.pem
-      grep -o '^Step . of 3 is complete' lab/said
+      grep -c 'BEGIN CERT' lab/node/keys/ca.pem | named certificates
+      grep -o '^Step . of 3 is complete' lab/said | named steps
       """,
       "rotated",
       "delivery: [autoscaling]\nsecurity: {}"
     )
-    #expect(
-      outcome.output == """
-        sh: broker 1 does not trust exactly the stored CA certificates, so step 3 is incomplete
-        1
-        Step 1 of 3 is complete
-        Step 2 of 3 is complete
-        Step 3 of 3 is complete
-
-        """,
-      "\(outcome.errors)"
-    )
+    outcome.expectResults([
+      "error": "sh: broker 1 does not trust exactly the stored CA certificates, so step 3 is incomplete",
+      "certificates": "1",
+      "steps": "Step 1 of 3 is complete\nStep 2 of 3 is complete\nStep 3 of 3 is complete",
+    ])
   }
 }

@@ -39,22 +39,22 @@ extension ClusterScriptTests {
       \(Self.zones)
       instances > first
       volumes > data
-      in_zones adc || echo 'render refuses'
+      fails in_zones adc
       in_zones adc --allow-zone-change 2
-      failed cluster --yes launch | cut -d . -f 1-2
-      failed cluster --yes relocate 2
+      failed cluster --yes launch | cut -d . -f 1-2 | named launch
+      failed cluster --yes relocate 2 | named 'relocate --yes'
       echo 3 > lab/behind
-      failed cluster relocate 2 --blank-volumes
+      failed cluster relocate 2 --blank-volumes | named 'lagging replica'
       : > lab/behind
       volumes | cmp - data
       # The first run fails after it has deployed, unless the local API has replaced the instance during a stack update.
       fault 'ec2 terminate-instances --instance*' 'An error occurred (RequestLimitExceeded): Request limit exceeded'
       cluster --yes relocate 2 --blank-volumes > /dev/null || grep -q RequestLimitExceeded lab/said
       rm lab/fail
-      cluster --yes relocate 2 --blank-volumes | masked
-      zones
-      instances | comm -12 - first | wc -l
-      aws ec2 describe-volumes --volume-ids $(< data) --query 'length(Volumes)'
+      cluster --yes relocate 2 --blank-volumes | masked | named relocate
+      zones | named zones
+      instances | comm -12 - first | wc -l | named 'kept instances'
+      aws ec2 describe-volumes --volume-ids $(< data) --query 'length(Volumes)' | named 'kept volumes'
 
       back_up 2026-12-20T03:00
       down=$(tagged describe-volumes Name=tag:kafka-broker-id,Values=2 --query 'Volumes[].Attachments[].InstanceId' | grep ^i-)
@@ -63,28 +63,24 @@ extension ClusterScriptTests {
       in_zones aaa --allow-zone-change 2,3
       cluster --yes restore 2026-12-20 > /dev/null
       has 2026-12-20T03:00
-      zones
+      zones | named 'zones after restore'
       """,
       form,
       more
     )
     // The local API recreates a stack's Auto Scaling group whose subnets change, with all its instances. CloudFormation updates it in place.
-    let survivors = more.isEmpty ? 2 : 0
-    #expect(
-      outcome.output == """
-        render refuses
-        cluster.sh: broker 2 is in ap-northeast-2d, but its data volume VOLUME is in ap-northeast-2b
-        cluster.sh: cancelled. To confirm without a prompt, pass --blank-volumes.
-        cluster.sh: broker 2 cannot move without its data volume yet: 1 partitions have another replica that is not in sync. \
-        Check SELF status.
-        Broker 2 is up in ap-northeast-2d.
-        3 instances: 1aa 2dd 3cc
-        \(survivors)
-        3
-        3 instances: 1aa 2aa 3aa
-
-        """,
-      "\(outcome.errors)"
-    )
+    outcome.expectResults([
+      "launch": "cluster.sh: broker 2 is in ap-northeast-2d, but its data volume VOLUME is in ap-northeast-2b",
+      "relocate --yes": Self.cancelled(without: "--blank-volumes"),
+      "lagging replica": """
+      cluster.sh: broker 2 cannot move without its data volume yet: 1 partitions have another replica that is not in sync. \
+      Check SELF status.
+      """,
+      "relocate": "Broker 2 is up in ap-northeast-2d.",
+      "zones": "3 instances: 1aa 2dd 3cc",
+      "kept instances": more.isEmpty ? "2" : "0",
+      "kept volumes": "3",
+      "zones after restore": "3 instances: 1aa 2aa 3aa",
+    ])
   }
 }
