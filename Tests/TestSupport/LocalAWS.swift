@@ -166,7 +166,8 @@ package final class LocalAWS: Sendable {
         "PROVIDER": withTerraform ? Self.provider?.attachment ?? "" : "", "GOGC": "off",
         // Terraform uses less CPU time with one thread.
         "GOMAXPROCS": "1",
-        // cluster.sh has a heap of 10 MB, which Linux copies and frees faster for each subshell if it is made of huge pages.
+        // cluster.sh has a heap of 10 MB, which Linux copies and frees faster for each subshell if it is made of huge pages
+        // (the GNU C Library manual, "Memory Allocation Tunables").
         "GLIBC_TUNABLES": "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=16777216",
         // The other categories of C.UTF-8 equal those of C, and every small program would load a file for each.
         "LC_ALL": "", "LC_CTYPE": "C.UTF-8",
