@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-/// The checks by which `delete`, `replace` and `restore` refuse to lose data.
+/// The checks by which `cluster.sh` avoids losing data.
 extension ClusterScriptTests {
   @Test(.enabled(if: hasAWS, missingAWS))
   func `delete keeps all volumes if one is attached elsewhere, or its final snapshot is missing`() throws {
@@ -90,6 +90,79 @@ extension ClusterScriptTests {
     outcome.expectResults([
       "replace": "cluster.sh: cancelled. No option answers this question; to confirm, type y.",
       "terminated": "",
+    ])
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `restore deploys nothing if the restored volumes fail after they were ready`() throws {
+    let outcome = try runLaunched(
+      """
+      \(Self.snapshots)
+      back_up 2026-12-20T03:00
+      # After it has set the old volumes aside, the script checks the restored ones in two listings.
+      cat > lab/replies << 'END'
+      if [[ $2 = describe-volumes ]] && (($(sed '1,/^ec2 delete-tags/d' "$LAB/all" | grep -c describe-volumes) >= 2)); then
+        "$real" "$@" | sed 's/available/error/'
+        exit
+      fi
+      END
+      : > lab/all
+      fails cluster --yes restore 2026-12-20
+      grep '^cluster.sh:' lab/said | masked | named error
+      sed -En '/^(cloudformation execute-change-set|ec2 terminate-instances --instance-ids)/p' lab/all | named 'deployments and terminations'
+      """,
+      "cloudformation"
+    )
+    outcome.expectResults([
+      "error":
+        "cluster.sh: EC2 no longer lists all of VOLUME VOLUME VOLUME as usable, so the deployment would create a blank volume.",
+      "deployments and terminations": "",
+    ])
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `restore terminates the old instances even if it cannot stop Kafka on them`() throws {
+    let outcome = try runLaunched(
+      """
+      \(Self.snapshots)
+      back_up 2026-12-20T03:00
+      instances > first
+      fault 'ssm send-command*stop_containers*' 'An error occurred (AccessDeniedException)'
+      cluster --yes restore 2026-12-20 > /dev/null
+      has 2026-12-20T03:00
+      grep 'could not stop' lab/said | masked | named warning
+      instances | comm -12 - first | named 'still running'
+      """,
+      "autoscaling"
+    )
+    outcome.expectResults([
+      "warning":
+        "Warning: could not stop Kafka on INSTANCE INSTANCE INSTANCE. Until the termination, it may accept records, which will be lost.",
+      "still running": "",
+    ])
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `a stack that somebody else has launched since the plan is left alone`() throws {
+    let outcome = try run(
+      """
+      cat > lab/replies << 'END'
+      if [[ $2 = describe-stacks ]] && grep -q '^Plan:' "$LAB/said"; then
+        rm "$LAB/replies"
+        world cloudformation deploy --stack-name kafka-shop --template-file cloudformation.yaml --capabilities CAPABILITY_IAM \\
+          --parameter-overrides $(sed -n 's/.*Parameters: //p' "$LAB/said") > /dev/null
+      fi
+      END
+      failed cluster launch | named error
+      sed -n '/^cloudformation/p' lab/calls | named 'changes to the stack'
+      """,
+      "shop",
+      "delivery: [cloudformation]"
+    )
+    outcome.expectResults([
+      "error":
+        "cluster.sh: the plan was to create the stack kafka-shop, but it exists. Run this command again for a new plan.",
+      "changes to the stack": "",
     ])
   }
 }
