@@ -90,13 +90,7 @@ let package = Package(
       exclude: ["Commands", "variables.sh"],
       plugins: ["EmbedFiles"]
     ),
-    .target(
-      name: "State",
-      dependencies: delivery + ["Operations"],
-      path: "Sources/Operate/State",
-      exclude: ["Legacy/support.txt"],
-      plugins: ["EmbedFiles"]
-    ),
+    .target(name: "State", dependencies: delivery + ["Operations"], path: "Sources/Operate/State"),
     .target(name: "Change", dependencies: state, path: "Sources/Operate/Change"),
     .target(name: "Verification", dependencies: cluster, path: "Sources/Operate/Verification"),
 

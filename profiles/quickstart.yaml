@@ -24,3 +24,4 @@ data:
   device: /dev/sdf
   volume: {size: 20}
 delivery: [launch-template]
+user_data_form: text # paste user-data.yaml itself

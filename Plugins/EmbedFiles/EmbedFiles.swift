@@ -10,7 +10,6 @@ import PackagePlugin
   private static let embeddings: [(target: String, type: String, paths: [String])] = [
     ("Catalog", "TableFile", ["Sources/Generator/Catalog/Tables"]),
     ("Bootstrap", "StepFile", ["Sources/Generator/Bootstrap"]),
-    ("State", "LegacyFile", ["Sources/Operate/State/Legacy/support.txt"]),
     ("Operations", "CommandFile", ["Sources/Operate/Operations/Commands"]),
     ("Operations", "VariablesFile", ["Sources/Operate/Operations/variables.sh"]),
     ("Pages", "ManualFile", ["SECURITY.md"]),

@@ -42,7 +42,7 @@ struct PackedUserData {
   init(of base: Cluster, compose: ComposeFiles, packedAs packing: Packing, encoding: Encoding, carryover: Carryover) {
     self.packing = packing
     self.carryover = carryover
-    cluster = base.downloading(images: compose.images, bundle: packing.bundle)
+    cluster = base.downloading(images: compose.images, bundle: packing.bundleContent)
     code = BootCode(for: compose.nodes.flatMap(\.self), in: cluster)
     bundle = NodeBundle(for: compose.nodes, code: code, in: cluster)
 
@@ -67,7 +67,8 @@ struct PackedUserData {
         failure = .exceedsTotalLimit
         return
       }
-      if userData.excess > 0 {
+      // Comments are not worth the space that a fix may need.
+      if userData.excess > (packing == .commentedGzip ? -UserData.reserve : 0) {
         failure = .exceedsEC2Limit(userData, node: members[0].node.id)
         return
       }
@@ -85,7 +86,7 @@ struct PackedUserData {
   /// No packing helps against the limit on the total size.
   var isRejected: Bool {
     if case .exceedsEC2Limit = failure { return true }
-    return prefersLargerBundle
+    return prefersLargerBundle || packing == .commentedGzip && needsBucket
   }
 
   var needsBucket: Bool { (template?.bytes.count ?? 0) > CloudFormation.Template.inlineLimit }
@@ -95,7 +96,7 @@ struct PackedUserData {
   /// A template stores the nodes' common text once only if EC2's limit leaves space for the split. Otherwise it needs a bucket.
   private var prefersLargerBundle: Bool {
     guard let template, template.content.excessIfSplit > 0 else { return false }
-    let canGrow = packing.form != .text && packing.bundle != .fullWithMainSteps
+    let canGrow = packing != .text && packing != .denseBundle
     let stackProvidesBundle = !cluster.routes.includeAWSCLI && cluster.instanceProfile == nil
     return canGrow && stackProvidesBundle
   }
@@ -103,8 +104,8 @@ struct PackedUserData {
   /// The documents for a reader that compresses them, in which no file is encoded a second time.
   var documentsForGzip: [[UInt8]] {
     if packing.form != .text { return nodeGroups.map(\.document) }
-    let layout = CodeLayout(of: code, packedAs: packing.asGzip)
-    return descriptions.map { UserDataTree(of: $0, code: layout, packedAs: packing.asGzip, compressor: .zlib).bytes }
+    let layout = CodeLayout(of: code, packedAs: .gzip)
+    return descriptions.map { UserDataTree(of: $0, code: layout, packedAs: .gzip).bytes }
   }
 
   /// The AWS resources that the cluster needs.

@@ -68,7 +68,7 @@ package struct Rendering: Sendable {
 
   /// Reports what the files need from AWS, and the limits of AWS that they exceed.
   func checkLimits(into diagnostics: inout DiagnosticCollector) {
-    if cluster.bundle != nil { reportBundle(into: &diagnostics) }
+    if cluster.hasBundle { reportBundle(into: &diagnostics) }
     checkTemplate(into: &diagnostics)
     AccessPolicy.checkSize(in: cluster, into: &diagnostics)
   }

@@ -101,7 +101,7 @@ is_volume_mounted() {
 # After an I/O error, XFS stays mounted but rejects every operation.
 check_file_system() {
   if findmnt "$MOUNT" > /dev/null && ! ls "$MOUNT" > /dev/null; then
-    fail "the file system at $MOUNT has failed. Reboot."
+    fail "the file system at $MOUNT has failed. Reboot the instance."
   fi
 }
 
@@ -109,7 +109,7 @@ check_file_system() {
 # the directory contains files. Stock AMIs have no /data (Amazon Linux 2023 user guide, "Filesystem Layout"; file-hierarchy(7)).
 lock_mount_point() {
   mkdir -p "$MOUNT"
-  [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them."
+  [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them elsewhere."
   chattr +i "$MOUNT" || true
 }
 
@@ -138,12 +138,6 @@ boot_until_done() {
     sleep $delay
     delay=$((delay < 480 ? delay * 2 : delay))
   done
-}
-
-# Fails, and makes the runner wait twice as long as before, up to 8 minutes. A registry counts failed pulls towards its rate limit.
-back_off() {
-  touch $RUN/back-off
-  return 1
 }
 
 # Implements `kafka-node boot`: takes over from the service for one attempt.
@@ -231,6 +225,11 @@ has_word() {
   [[ " $1 " = *" $2 "* ]]
 }
 
+# A command is a program or a function. A node has only the functions that its cluster needs.
+has_command() {
+  type "$@" &> /dev/null
+}
+
 # retry SECONDS COMMAND...: repeats the command until it succeeds. `set -e` does not apply within it.
 retry() {
   local deadline=$((SECONDS + $1))
@@ -240,14 +239,15 @@ retry() {
   done
 }
 
+# Fails, and makes the runner wait twice as long as before, up to 8 minutes. A registry counts failed pulls towards its rate limit.
+back_off() {
+  touch $RUN/back-off
+  return 1
+}
+
 # connect HOST:PORT SCRIPT [PREFIX...]: runs the script with a TCP connection as descriptor 3.
 connect() {
   "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
-}
-
-# A command is a program or a function. A node has only the functions that its cluster needs.
-has_command() {
-  type "$@" &> /dev/null
 }
 
 main() {
@@ -276,13 +276,6 @@ call_step() {
   fi
   echo "kafka-node: $1"
   "step_$1" "${@:2}"
-}
-
-# Implements `kafka-node stop`. The unit is inactive if an operator has started the containers by hand.
-stop_node() {
-  systemctl stop kafka-node
-  stop_containers
-  echo "Stopped until a reboot, or sudo kafka-node boot"
 }
 
 # Implements kafka-room.service. Three seconds is less than a crashed broker needs to start again. Each check is a new process,
@@ -345,7 +338,7 @@ is_docker_active() {
 
 # Without this check, Docker commands would hang while the data volume is missing.
 require_docker() {
-  is_docker_active || fail "Docker is not running."
+  is_docker_active || fail "Docker is not running. For the cause, run: journalctl -u docker"
 }
 
 # Reports a lost quorum, and voters that have not caught up for 15 seconds. Kafka lists a dead voter as a
@@ -417,6 +410,13 @@ write_immutable() {
   chattr +i "$@" || true
 }
 
+# Implements `kafka-node stop`. The unit is inactive if an operator has started the containers by hand.
+stop_node() {
+  systemctl stop kafka-node
+  stop_containers
+  echo "Stopped until a reboot, or sudo kafka-node boot"
+}
+
 # Runs when kafka-room.service stops. That unit is always active, however Kafka was started. EC2 gives an instance about three
 # minutes to shut down (awslabs/amazon-eks-ami#2390), of which the broker gets two. The rest is for the other containers.
 stop_at_shutdown() {
@@ -435,6 +435,7 @@ stop_containers() {
   compose stop
   # On a full volume, step_room lists the broker again until it has exited.
   rm -f $RUN/full $RUN/stopped
+  flush_volume
 }
 
 # stop_broker_process REASON: containers outlive Docker's daemon (`live-restore`). The broker is the Java process that has its data
@@ -442,12 +443,20 @@ stop_containers() {
 stop_broker_process() {
   local pid
   for pid in $(pgrep java); do
-    if [ "/proc/$pid/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]; then
+    if has_kafka_data "/proc/$pid"; then
       log "stopping broker: $1"
       kill "$pid"
       timeout 120 tail --pid="$pid" -f /dev/null
+      flush_volume
     fi
   done
+}
+
+# Kafka leaves the ends of its indexes in the page cache when it stops.
+flush_volume() {
+  if mountpoint -q "$MOUNT"; then
+    sync -f "$MOUNT"
+  fi
 }
 
 # Runs before Docker starts. After a power loss, Docker restarts the containers before any boot step has run.
@@ -457,15 +466,108 @@ check_volume() {
   pgrep containerd-shim || find_by_uuid
   if is_volume_mounted; then
     has_free_space || fail "$FULL_MESSAGE"
+    repair_time_indexes
   fi
 }
 
-# Prints a value from the instance metadata service. IMDSv2 requires a token.
+# When Kafka stops or rolls a segment, it appends an entry to the segment's time index, and does not flush it (KAFKA-20979). After a
+# power loss or in a snapshot, that entry reads as zeros, so retention dates the segment to 1970 and deletes it. Kafka rebuilds both
+# indexes of a segment whose offset index is missing (LogLoader). A controller's log needs no repair: retention ignores its timestamps.
+repair_time_indexes() {
+  local segments
+  if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
+    return
+  fi
+  segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data."
+  # Check again, because Docker or an operator may have started the broker meanwhile.
+  if [ -z "$segments" ] || is_kafka_data_in_use; then
+    return
+  fi
+  log "deleting the indexes of $(wc -l <<< "$segments") segments, which Kafka will rebuild."
+  # The time indexes go last, so that an interrupted repair finds them again.
+  xargs -d '\n' printf '%s.index\0' <<< "$segments" | xargs -0 rm -f
+  xargs -d '\n' printf '%s.timeindex\0' <<< "$segments" | xargs -0 rm -f
+}
+
+# Prints each segment whose last index entry has lost its timestamp, without a file extension. An entry has 8 bytes of timestamp and
+# 4 of offset. It can span two pages, so either half of the timestamp can be lost alone.
+list_damaged_segments() {
+  local files
+  files=$(find "$MOUNT/kafka-data" -name '*.timeindex' -size +11c) || return
+  [ "$files" ] || return 0
+  # Fill the page cache in parallel first, because each read from EBS takes about a millisecond.
+  xargs -d '\n' -n 100 -P 16 tail -qc 12 <<< "$files" > /dev/null || return
+  xargs -d '\n' tail -qc 12 <<< "$files" | od -An -v -tx4 -w12 | paste - <(echo "$files") |
+    sed -En 's/^( \w+)? 0{8} [^\t]*\t(.*)\.timeindex$/\2/p'
+}
+
+# The indexes of a running broker end in zeros too. Containers outlive Docker's daemon, so ask Linux.
+is_kafka_data_in_use() {
+  local process
+  for process in /proc/[0-9]*; do
+    if has_kafka_data "$process"; then
+      return
+    fi
+  done
+  return 1
+}
+
+# has_kafka_data /proc/PID: true if the process is in a container that has the broker's data directory.
+has_kafka_data() {
+  [ "$1/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]
+}
+
+# A broker creates this file before it first registers. A controller does not create it.
+has_data() {
+  [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
+}
+
+# Prints a value from the instance metadata service.
 instance_metadata() {
+  query_metadata "$1" || fail "the instance metadata service did not return $1."
+}
+
+# Returns 22, curl's status for an HTTP error, if the service has no such value. IMDSv2 requires a token.
+query_metadata() {
   local url=http://169.254.169.254/latest token
-  token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token)
-  curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1" ||
-    fail "the instance metadata service did not return $1."
+  token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token) || return 1
+  curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1"
+}
+
+# Prints the instance's target state in its Auto Scaling group, or nothing if it is not known to be in one. The value needs no IAM role.
+# It can appear some time after the launch, and a former member has `Detached` (Auto Scaling user guide, "Retrieve the target
+# lifecycle state through instance metadata").
+group_state() {
+  local state
+  state=$(query_metadata autoscaling/target-lifecycle-state) || [ $? = 22 ] || return
+  echo "${state#Detached}"
+}
+
+warn_of_group() {
+  if [ "$(group_state)" ]; then
+    echo "warning: this instance is in an Auto Scaling group, and a replacement would not get its data volume."
+  fi
+}
+
+# A single broker has no replica to copy from. If it doesn't claim its volume, each replacement in an Auto Scaling group would start empty,
+# and look healthy.
+refuse_group() {
+  local state zone
+  state=$(group_state) || fail "the instance metadata service did not respond, so this may be an empty replacement in an Auto Scaling group."
+  if [ "$state" ]; then
+    zone=$(instance_metadata placement/availability-zone)
+    fail "this broker has no data, and an Auto Scaling group would replace it without its volume. Attach its previous volume, if any." \
+      "For a group, use the user-data from: kafka-cloud-init render $CLUSTER -o group --set identity=volume --set 'route53={}'" \
+      "--set 'nodes.host=kafka-{id}.$CLUSTER.internal' --set 'nodes.zones=[$zone]' --set 'delivery=[launch-template]'"
+  fi
+}
+
+# The step `disk` may have asked too early, so ask again as late as possible.
+refuse_blank_broker_in_group() {
+  if ! has_data; then
+    pull_images broker
+    refuse_group
+  fi
 }
 
 # Installs Docker and the tools that the steps need, unless the machine image has them.
@@ -501,6 +603,7 @@ step_disk() {
     check_disks_readable
     disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
     is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+    refuse_group
     format_disk "$disk"
   elif was_mkfs_interrupted "$disk"; then
     format_disk "$disk"
@@ -512,7 +615,7 @@ step_disk() {
 # An unused EBS sector is all zeros, or random if encrypted.
 is_unused() {
   local count
-  count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable."
+  count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable. Repair or detach it."
   [ "$count" = 0 ]
 }
 
@@ -602,6 +705,8 @@ step_identity() {
 step_start() {
   has_free_space || fail "$FULL_MESSAGE"
   start_docker
+  repair_time_indexes
+  refuse_blank_broker_in_group
   compose_up $BROKER_SERVICES
 }
 
@@ -645,7 +750,7 @@ start_companion() {
 require_kafka() {
   local name
   for name in $BROKER_SERVICES; do
-    is_running "$name" || fail "$name is not running."
+    is_running "$name" || fail "$name is not running. To start it, run: sudo kafka-node boot"
   done
 }
 
@@ -656,7 +761,7 @@ step_checkout() {
     rm -rf $repo.new
     git init -q $repo.new
     cd $repo.new || exit
-    check_out_commit || back_off || fail "git fetch failed."
+    check_out_commit || back_off || fail "git fetch failed. Check the outbound internet access."
     sync
     mv $repo.new $repo
   fi
@@ -670,7 +775,7 @@ step_checkout() {
 
 # $RUN/full and $RUN/stalled exist while the data volume is in that state. $RUN/stopped lists the containers to start once it works.
 FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
-STALL_MESSAGE="$MOUNT is stalled."
+STALL_MESSAGE="$MOUNT is stalled. Check the status of its EBS volume."
 
 # Stops Kafka while the volume is stalled, because the broker would keep leading its partitions. Also stops it before the volume
 # is full: Docker would restart it there, and Kafka 4 empties a segment if a write fails during recovery (LogLoader.recoverLog).
@@ -713,6 +818,10 @@ write_to_volume() {
   touch "$MOUNT"
   # Without -d, the Rust coreutils of Ubuntu 26.04 flush all file systems (sync.rs in github.com/uutils/coreutils).
   sync -d "$MOUNT"
+  # On a full volume, an earlier check has stopped the broker.
+  if [ -e $RUN/full ]; then
+    flush_volume
+  fi
 }
 
 # measure FIELD PATH: prints a column of df as a number, in percent or MiB.
@@ -749,7 +858,7 @@ restart_stopped() {
   local name
   for name in $BROKER_SERVICES; do
     if grep -qsx "$name" $RUN/stopped; then
-      log "starting $name"
+      log "starting $name: $MOUNT works again."
       docker restart "$name"
       sed -i "/$name/d" $RUN/stopped
     fi
@@ -804,6 +913,7 @@ escape_json() {
 print_status() {
   echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${1:-none}"
   echo "${2:-healthy}"
+  warn_of_group
   df -h / "$MOUNT"
   list_steps
   if is_docker_active; then
@@ -829,7 +939,7 @@ find_problems() {
   check_usage "$MOUNT"
   require_docker
   check_host_name
-  names=$(compose config --services 2> /dev/null) || echo "services are unknown"
+  names=$(compose config --services 2> /dev/null) || echo "services are unknown, because Compose rejects $COMPOSE_FILE."
   # Only a service from the user's compose file can have other containers than one of its own name.
   for name in $names; do
     check_container "$name"
@@ -852,7 +962,7 @@ check_kafka() {
   fi
   check_quorum
   echo "$2" | sed -En 's/.*\(id: ([0-9]*) .*-> ERROR.*/broker \1 is registered, but does not respond/p'
-  topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown"
+  topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown, because kafka-topics failed"
 }
 
 check_usage() {

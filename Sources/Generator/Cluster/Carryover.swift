@@ -22,8 +22,8 @@ package struct Carryover: Sendable {
   package var lacksHostedZone = false
   /// The form of the user-data that the nodes were launched with; nil for a new cluster.
   package var userDataForm: UserDataForm?
-  /// Whether their bundle has only the monitoring files.
-  package var hasMonitoringBundle: Bool = false
+  /// Whether at least three brokers run, and don't flush each write.
+  package var runsThreeBrokersUnflushed: Bool = false
   /// By broker id.
   package var bootWords: [Int: BootWords] = [:]
 

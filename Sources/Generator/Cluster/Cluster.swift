@@ -56,6 +56,8 @@ package struct Cluster: Sendable {
   package let defaultReplicationFactor: Int
   package let minInSyncReplicas: Int
   package let transactionMinInSyncReplicas: Int
+  /// Whether the brokers flush each write although the profile doesn't ask for it, because one power loss could hit all replicas.
+  package let flushesByDefault: Bool
   /// The topics that the profile declares, in profile order.
   package internal(set) var topics: [Topic] = []
 

@@ -11,8 +11,6 @@ package final class RenderedNode: Sendable {
   package let node: ClusterNode
   /// The compose file as YAML.
   package let composeFile: [UInt8]
-  /// The broker's `KAFKA_ADVERTISED_LISTENERS`.
-  package let advertisedListeners: String
   /// The ports that the node publishes in addition to the cluster's standard ports.
   package let otherPorts: [OtherPort]
   /// The names of the Compose services that the broker needs, including the broker itself.
@@ -44,8 +42,6 @@ package final class RenderedNode: Sendable {
     otherPorts = OtherPort.all(in: composeFile, of: node, in: cluster)
     let entries = composeFile.mapping?["services"]?.mapping?.entries ?? []
     let services = entries.map(\.key)
-    let brokerVariables = entries.first { $0.key == Service.broker.name }?.value.mapping?["environment"]?.mapping
-    advertisedListeners = brokerVariables?["KAFKA_ADVERTISED_LISTENERS"]?.scalar?.text ?? ""
     servicesScaledToZero = entries.filter { $0.value.mapping?.containerCount == 0 }.map(\.key)
     servicesWithOtherNames = entries.filter {
       $0.value.mapping?["container_name"]?.scalar?.text != $0.key || $0.value.mapping?.containerCount == 0

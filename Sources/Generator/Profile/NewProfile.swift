@@ -21,8 +21,6 @@ package struct NewProfile: Sendable {
   package var securityGroups: [String] = []
   package var delivery: [DeliveryMethod] = []
   package var userDataForm: UserDataForm?
-  /// Whether the brokers close their segments daily, which earlier versions did not write.
-  package var closesSegmentsDaily: Bool = true
   /// Whether all brokers share one launch template and one Auto Scaling group.
   package var isForOneGroup = false
   package var vpc: String?
@@ -301,21 +299,13 @@ package struct NewProfile: Sendable {
     // Don't move this property to `brokerProperties`, because an `--upstream` compose file may override the properties
     // listed there. That would change existing clusters.
     properties["connections.max.idle.ms"] = 300_000
-    if closesSegmentsDaily {
-      reasons += "\n# Kafka deletes only whole segments, so close them daily."
-      if forgetsHours { properties["log.roll.ms"] = 86_400_000 } else { properties["log.roll.hours"] = 24 }
-    }
+    reasons += "\n# Kafka deletes only whole segments, so close them daily."
+    if forgetsHours { properties["log.roll.ms"] = 86_400_000 } else { properties["log.roll.hours"] = 24 }
     // Let consumers fetch from a replica in their own zone (KIP-392, Kafka 2.4 and later). Don't move this property to
     // `brokerProperties`, because an `--upstream` compose file may override the properties listed there.
     if let release = Release.named(release), release.number >= Version(5, 4, 0), !isForDevelopment {
       reasons += "\n# A consumer that sets `client.rack` to its Availability Zone reads from a replica in that zone."
       properties["replica.selector.class"] = "org.apache.kafka.common.replica.RackAwareReplicaSelector"
-    }
-    // Kafka acknowledges a record before Linux has written it, and relies on the other replicas meanwhile.
-    if brokers == 1 && !isForDevelopment {
-      reasons += "\n# Flush each write, or a power loss costs the last 35 seconds. That is slower, so delete"
-      reasons += " log.flush.interval.messages after growing to three brokers."
-      properties["log.flush.interval.messages"] = 1
     }
     if isForDevelopment {
       reasons += "\n# For development: create a topic when a client first uses it, and keep segments and buffers small."

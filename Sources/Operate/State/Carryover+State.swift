@@ -25,6 +25,7 @@ extension Carryover {
     services = Service.all.filter(deployment.nodes.flatMap(\.running).contains)
     migration = deployment.migration
     lacksHostedZone = deployment.hostedZone == nil
+    runsThreeBrokersUnflushed = deployment.nodes.count >= 3 && !deployment.nodes[0].flushesEachWrite
     quorum = deployment.quorum
     topics = deployment.topics
     bootWords = BootNeeds.previous(in: deployment)

@@ -53,6 +53,9 @@ package struct Deployment: Sendable {
   /// The decoded files of the first user-data, and the bundle; nil if the user-data can't be read.
   package internal(set) var nodeCode: String?
 
+  /// Whether `roll` has recorded that every instance has `NodeFix.indexRepair`.
+  package internal(set) var hasRolledOutIndexRepair: Bool = false
+
   /// The KRaft quorum; nil if the cluster has ZooKeeper.
   var quorum: Carryover.Quorum? {
     guard let first = nodes.first, first.mode == .kraft, migration == nil else { return nil }

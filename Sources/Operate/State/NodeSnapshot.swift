@@ -45,6 +45,8 @@ package struct NodeSnapshot: Sendable {
   /// The node's Availability Zone, which is the broker's rack.
   package var zone: String? { variable("KAFKA_BROKER_RACK")?.text }
 
+  package var flushesEachWrite: Bool { variable(FlushSetting.variable)?.text == "1" }
+
   /// The other nodes' fixed IP addresses, which the broker uses instead of DNS lookups.
   package var addresses: [(host: String, address: String)] {
     (mapping(of: .broker)?["extra_hosts"]?.sequence ?? []).compactMap { item in

@@ -3,7 +3,7 @@ package import Catalog
 import Diagnostics
 import YAML
 
-/// What the files of the previous render show about the form of their user-data, which no version has recorded.
+/// The form of the previous render's user-data.
 package struct PreviousUserData: Sendable {
   /// Nil if there was no previous render, or if its files leave the form open.
   package private(set) var form: UserDataForm?
@@ -19,15 +19,15 @@ package struct PreviousUserData: Sendable {
   /// Whether the bundle has more than the monitoring files, so that nodes wait for it.
   package var hasBundleWithSteps: Bool { bundle.map(NodeBundle.hasSteps) == true }
 
-  /// `document` is the first node's user-data.yaml.
+  /// `document` is the first node's user-data.yaml. The files decide if the manifest doesn't record the form.
   mutating func add(document: YAMLNode?, encodings: [Encoding], manifest: RenderManifest) {
     self.encodings = encodings
-    if bundle != nil {
+    if let recorded: UserDataForm = manifest.text(RenderManifest.formKey).flatMap(UserDataForm.init) {
+      form = recorded
+    } else if bundle != nil {
       form = .bundle
     } else if let size = document?.location?.source.bytes.count {
-      // With `--encoding gzip`, version 0.6 wrote the large document even if text would have fitted.
-      let formOfLargeDocument: UserDataForm? = manifest.text("program") == "0.6.0" ? nil : .gzip
-      form = size <= UserData.limit ? .text : formOfLargeDocument
+      form = size <= UserData.limit ? .text : .gzip
     } else if !encodings.isEmpty && !encodings.contains(where: \.isCompressed) {
       form = .text
     }

@@ -69,6 +69,9 @@ package struct StateLoader {
       deployment.acls = acls
       deployment.topics = topics.bytewise.split(separator: "\n").compactMap(Topic.init)
       deployment.stage = StageRecord(manifest: manifest, history: history)
+      deployment.hasRolledOutIndexRepair = history.normalizedText.lines.contains {
+        $0.elementsEqual("fixed \(NodeFix.indexRepair.marker)".utf8)
+      }
       deployment.lineage = Lineage(manifest) { [read] in try? read($0)?.get() }
       let bundle = previousUserData.bundle
       let userData: YAMLNode? = userData(ofBroker: manifest.nodes.keys.min() ?? 0)
@@ -80,7 +83,6 @@ package struct StateLoader {
       previousUserData.add(document: userData, encodings: encodings(in: manifest, generatedFiles), manifest: manifest)
       previousUserData.templateSize = template?.location?.source.bytes.count
       carryover.userDataForm = previousUserData.form
-      carryover.hasMonitoringBundle = bundle != nil && !previousUserData.hasBundleWithSteps
       carryover.commands = PreviousCommands(in: nodes.map(\.composeFile) + userDataWithScripts(of: manifest))
     }
     let attributes: [UInt8]? = try? read(GitAttributes.path)?.get()

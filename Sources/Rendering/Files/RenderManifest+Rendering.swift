@@ -31,7 +31,9 @@ extension Rendering {
     facts[StageRecord.key] = rollout.order.stage.map { ["name": .string($0.name), "number": .integer($0.number)] }
     facts[RenderManifest.upgradeOriginKey] = rollout.order.route?.originToRecord.map(YAMLNode.string)
     if carryover.mayBeLaunchedManually { facts[RenderManifest.launchedManuallyKey] = true }
+    if rollout.predatesIndexRepair { facts[RenderManifest.predatesIndexRepairKey] = true }
     for (key, value) in lineage.entries { facts[key] = value }
+    facts[RenderManifest.formKey] = .string(packing.form.rawValue)
     facts["region"] = cluster.region.map(YAMLNode.string)
     facts[RenderManifest.backupDaysKey] = cluster.backupDays.map(YAMLNode.integer)
     if cluster.routes.createGroups { facts["groups"] = list(names) }

@@ -10,13 +10,12 @@ import Text
 /// Diagnostics about the form of the user-data: text, gzip, or gzip with a bundle.
 extension Rendering {
   func reportBundle(into diagnostics: inout DiagnosticCollector) {
-    let what = cluster.waitsForBundle ? "part of their configuration" : "the dashboard and alerts"
     let reason: String =
       cluster.requestedForm == .bundle
       ? "the profile has `user_data_form: bundle`" : "the user-data is too large even as gzip"
     diagnostics.note(
       .bundleNeeded,
-      "\(reason), so the nodes download \(what) from Parameter Store. "
+      "\(reason), so the nodes download part of their configuration from Parameter Store. "
         + (cluster.routes.includeAWSCLI
           ? "Before they boot, upload \(NodeBundle.path) with `cluster.sh launch` or `cluster.sh upload-bundle`"
           : "Deploying the \(cluster.route == .terraform ? "module" : "stack") stores it there"),
@@ -25,37 +24,11 @@ extension Rendering {
     )
   }
 
-  /// Reports what the size limits mean for anyone who reads or deploys the files.
-  package func reportPacking(into diagnostics: inout DiagnosticCollector) {
-    reportOmissions(into: &diagnostics)
+  /// Reports a template that needs an S3 bucket, unless `reportChanges` has warned of it.
+  package func reportBucket(into diagnostics: inout DiagnosticCollector) {
     if userData.needsBucket && !newlyNeedsBucket {
       diagnostics.note(.bucketNeeded, bucketMessage, at: nil, help: Self.bucketAdvice)
     }
-  }
-
-  /// Names what a reader of the user-data no longer sees.
-  package func reportOmissions(into diagnostics: inout DiagnosticCollector) {
-    if packing.uses(.encodedComposeFiles) {
-      diagnostics.note(
-        .composeFileEncoded,
-        "to fit EC2's size limit as text, the user-data of `\(cluster.name)` has the compose file encoded",
-        at: nil,
-        help: "`user_data_form: gzip` keeps everything in user-data.yaml readable; you then paste user-data.gz.base64"
-      )
-    }
-    let lines: [(saving: Packing.Saving, name: String)] = [
-      (.noListeners, "the advertised listeners"),
-      (.noAdvice, cluster.claimsVolumes ? "the resources that a node requires" : "the warning about Auto Scaling"),
-      (.noTroubleshooting, "the troubleshooting line"),
-    ]
-    let omitted: [String] = lines.filter { packing.uses($0.saving) }.map(\.name)
-    if omitted.isEmpty { return }
-    diagnostics.note(
-      .headerShortened,
-      "to fit a size limit, the header of the user-data of `\(cluster.name)` omits \(formattedList(omitted))",
-      at: nil,
-      help: "the nodes do the same as with the full header, and the cluster's README has that information"
-    )
   }
 
   /// The encodings in which the user-data is written.
@@ -63,7 +36,9 @@ extension Rendering {
   /// A running cluster keeps its earlier files up to date, because a launch template or a job may read them.
   var encodings: [Encoding] {
     let kept = isRunning ? previousUserData.encodings : []
-    return Encoding.allCases.filter { $0 == .plain || $0 == nodeGroups[0].encoding || kept.contains($0) }
+    // The header of user-data.yaml names the file to paste.
+    let pasted: Encoding = packing.form == .text ? .plain : .gzipBase64
+    return Encoding.allCases.filter { [.plain, pasted, nodeGroups[0].encoding].contains($0) || kept.contains($0) }
   }
 
   /// Reports how the user-data differs from that in the output directory.
@@ -91,9 +66,7 @@ extension Rendering {
   /// A job that pastes the output uploads no bundle, so its next instance would wait for ever. A stack or module stores
   /// its own bundle.
   package func checkBundleForPrinting(into diagnostics: inout DiagnosticCollector) -> Bool {
-    // Kafka starts without the monitoring files.
-    let matters = cluster.waitsForBundle || isRunning
-    if !cluster.routes.includeAWSCLI || !newlyNeedsBundle || !matters || cluster.requestedForm == .bundle {
+    if !cluster.routes.includeAWSCLI || !newlyNeedsBundle || cluster.requestedForm == .bundle {
       return true
     }
     diagnostics.error(
@@ -106,11 +79,8 @@ extension Rendering {
     return false
   }
 
-  /// Whether the nodes download a bundle, or wait for it, and those of the previous render did not.
-  private var newlyNeedsBundle: Bool {
-    if cluster.waitsForBundle { return !previousUserData.hasBundleWithSteps }
-    return cluster.bundle != nil && previousUserData.bundle == nil
-  }
+  /// Whether the nodes wait for a bundle, and those of the previous render did not.
+  private var newlyNeedsBundle: Bool { cluster.hasBundle && !previousUserData.hasBundleWithSteps }
 
   /// Whether text becomes gzip although the profile doesn't ask for that.
   private var outgrowsText: Bool {
@@ -135,7 +105,7 @@ extension Rendering {
       hasBundle: previous.bundle != nil,
       withSteps: previous.hasBundleWithSteps
     )
-    let new = name(encoding, hasBundle: cluster.bundle != nil, withSteps: cluster.waitsForBundle)
+    let new = name(encoding, hasBundle: cluster.hasBundle, withSteps: true)
     return old == new ? nil : (old, new)
   }
 

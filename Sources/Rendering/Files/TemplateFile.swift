@@ -7,10 +7,8 @@ import Delivery
 /// The CloudFormation template of a cluster, with its user-data.
 struct TemplateFile {
   /// With more launch templates, the template needs S3 whatever the encoding.
-  static let maxInlineNodeGroups: Int = 16
+  private static let maxInlineNodeGroups: Int = 16
   private static let limit: Int = CloudFormation.Template.inlineLimit
-  /// The most bytes that zopfli has been seen to save in a template.
-  private static let maxSavingOfZopfli: Int = 2_500
 
   let content: CloudFormation.Template
   let bytes: [UInt8]
@@ -30,10 +28,9 @@ struct TemplateFile {
       }
     }
     let documents = userData.documentsForGzip
-    var compressed = CloudFormation.Template(of: stack, userData: documents, compressor: .zlib)
-    if Self.needsZopfli(compressed, for: userData) {
-      compressed = CloudFormation.Template(of: stack, userData: documents, compressor: .zopfli)
-    }
+    // With zlib, EC2 would reject the user-data of a node that needed zopfli.
+    let compressor: Compressor = nodeGroups.contains { $0.userData.compressor == .zopfli } ? .zopfli : .zlib
+    let compressed = CloudFormation.Template(of: stack, userData: documents, compressor: compressor)
     let nodes = nodeGroups.flatMap(\.nodes)
     let readings: [CloudFormation.ReadableUserData] = [
       .document(documents[0]),
@@ -41,14 +38,5 @@ struct TemplateFile {
     ]
     content = compressed
     bytes = (mayFit ? readings : []).lazy.map(compressed.bytes).first { $0.count <= Self.limit } ?? compressed.bytes()
-  }
-
-  /// Whether a template that zlib has compressed narrowly misses a limit of EC2 or of CloudFormation.
-  private static func needsZopfli(_ template: CloudFormation.Template, for userData: PackedUserData) -> Bool {
-    guard userData.packing.uses(.zopfli) else { return false }
-    // With zlib, EC2 would reject this node's user-data.
-    let nodeNeedsZopfli = userData.nodeGroups.contains { $0.userData.gzip != nil && $0.userData.compressor == .zopfli }
-    if nodeNeedsZopfli || userData.packing.triesZopfli(forExcess: template.excessIfSplit) { return true }
-    return (1...maxSavingOfZopfli).contains(template.denseBytes.count - limit)
   }
 }

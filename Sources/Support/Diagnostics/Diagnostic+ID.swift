@@ -80,7 +80,6 @@ extension Diagnostic.ID {
   package static let changeUsers: Self = .init("change-users")
   /// Only version 0.7 reports this, and `findings` still explains it.
   package static let codeOmitted: Self = .init("code-omitted")
-  package static let composeFileEncoded: Self = .init("compose-file-encoded")
   package static let composeWithoutServices: Self = .init("compose-without-services")
   package static let connectChanged: Self = .init("connect-changed")
   package static let connectImageChanged: Self = .init("connect-image-changed")
@@ -131,7 +130,6 @@ extension Diagnostic.ID {
   package static let secretsInUserData: Self = .init("secrets-in-user-data")
   package static let userWithoutGroup: Self = .init("user-without-group")
   package static let editedFile: Self = .init("edited-file")
-  package static let headerShortened: Self = .init("header-shortened")
   package static let otherOutput: Self = .init("other-output")
   package static let newCluster: Self = .init("new-cluster")
   package static let noOwnZone: Self = .init("no-own-zone")

@@ -180,23 +180,11 @@ enum InitCommand {
       + laterCommands.map { "  then: ./output/\(cluster.name)/cluster.sh \($0)\n" }.joined()
   }
 
-  /// The bytes that a new stack or module keeps free for later edits.
-  private static let minFreeSpace: Int = 2_000
-
-  /// The form of user-data for a new profile; nil if the profile has errors.
+  /// The first form that leaves a new profile space for fixes; nil if the profile has errors.
   private static func form(of profile: NewProfile) -> UserDataForm? {
-    var profile = profile
-    let isPasted = profile.delivery.isEmpty || !profile.delivery.allSatisfy(\.tracksResources)
-    if isPasted {
-      // The steps for pasting depend on the form, so it stays the one that earlier versions gave these options.
-      var earlier = profile
-      earlier.closesSegmentsDaily = false
-      profile.userDataForm = rendering(of: earlier)?.packing.form
-    } else {
-      profile.userDataForm = .gzip
-    }
-    guard let rendering = rendering(of: profile) else { return nil }
-    return isPasted || rendering.freeSpace >= minFreeSpace ? rendering.packing.form : .bundle
+    guard let rendering: Rendering = rendering(of: profile) else { return nil }
+    // A dense packing is the reserve of a running cluster.
+    return rendering.packing.isDense || rendering.freeSpace < UserData.reserve ? .bundle : rendering.packing.form
   }
 
   private static func rendering(of profile: NewProfile) -> Rendering? {

@@ -77,7 +77,7 @@ enum RenderCommand {
       summary += line(rendering, directory: place, isUnchanged: changes.isEmpty)
       if !changes.isEmpty { summary += plan.text(color: color, hasHeading: false) }
       plans.append(plan)
-      if !changes.isEmpty { rendering.reportPacking(into: &run.diagnostics) }
+      if !changes.isEmpty { rendering.reportBucket(into: &run.diagnostics) }
       if kind(at: "\(place)/\(RenderManifest.path)") == nil { run.diagnostics.addDeliveryNotes(for: rendering.cluster) }
       // Deleting a service's line can leave everything as it is.
       if plan.isNewCluster { rendering.cluster.reportImpliedServices(into: &run.diagnostics) }
@@ -140,7 +140,6 @@ enum RenderCommand {
     rendering.cluster.reportPlaceholderEmail(into: &run.diagnostics)
     let requested: Encoding? = invocation.value(of: .encoding)
     let encoding = requested ?? nodeGroup.encoding
-    rendering.reportOmissions(into: &run.diagnostics)
     let excess = "the user-data is \(nodeGroup.document.count) bytes, and EC2's limit is \(UserData.limit)"
     if requested == nil && encoding.isCompressed {
       let form: UserDataForm = rendering.packing.form

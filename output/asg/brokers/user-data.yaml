@@ -1,10 +1,10 @@
 #cloud-config
 # kafka-cloud-init: any of the 3 brokers of asg; a tag on its data volume sets the broker id, launch 8c05b758
-# Troubleshooting: sudo kafka-node status
+# In the EC2 console, paste user-data.gz.base64 instead of this file, and select "User data has already been base64 encoded".
 # Requires an existing data volume with the tags kafka-cluster=asg kafka-broker-id=ID
 # Requires the IAM role of instance profile kafka-asg.
 # Requires the Route 53 hosted zone example.internal.
-# Paste the gzip file instead.
+# Troubleshooting: sudo kafka-node status
 write_files:
 - path: /etc/kafka-node/broker-1.yml
   content: |
@@ -265,21 +265,21 @@ write_files:
         restart: unless-stopped
 - path: /etc/kafka-node/node.env
   content: |
+    CLUSTER='asg'
+    BOOTSTRAP='localhost:29092'
+    OPTIONAL_STEPS='checkout'
     DEVICE='/dev/sdf'
     MOUNT='/data'
     FSTAB_OPTIONS='defaults,noatime,nofail'
     OWNER='1000:1000'
-    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
-    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
-    DIRECTORY='cp-all-in-one-community'
-    CLUSTER='asg'
-    BOOTSTRAP='localhost:29092'
-    OPTIONAL_STEPS='checkout'
     DATA_DIRECTORIES='controller-data kafka-data'
     COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
     COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
     BROKER_SERVICES='controller broker'
     SCHEMAS='_schemas --replication-factor 3'
+    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
+    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
+    DIRECTORY='cp-all-in-one-community'
     HOSTED_ZONE='example.internal'
     QUORUM='3'
     BROKER_ID=''
@@ -405,7 +405,7 @@ write_files:
     # An unused EBS sector is all zeros, or random if encrypted.
     is_unused() {
       local count
-      count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable."
+      count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable. Repair or detach it."
       [ "$count" = 0 ]
     }
 
@@ -455,6 +455,7 @@ write_files:
     step_start() {
       has_free_space || fail "$FULL_MESSAGE"
       start_docker
+      repair_time_indexes
       wait_if_blank
       compose_up $BROKER_SERVICES
     }
@@ -466,7 +467,7 @@ write_files:
         rm -rf $repo.new
         git init -q $repo.new
         cd $repo.new || exit
-        check_out_commit || back_off || fail "git fetch failed."
+        check_out_commit || back_off || fail "git fetch failed. Check the outbound internet access."
         sync
         mv $repo.new $repo
       fi
@@ -552,12 +553,12 @@ write_files:
     }
     check_file_system() {
       if findmnt "$MOUNT" > /dev/null && ! ls "$MOUNT" > /dev/null; then
-        fail "the file system at $MOUNT has failed. Reboot."
+        fail "the file system at $MOUNT has failed. Reboot the instance."
       fi
     }
     lock_mount_point() {
       mkdir -p "$MOUNT"
-      [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them."
+      [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them elsewhere."
       chattr +i "$MOUNT" || true
     }
     RUN=/run/kafka-node
@@ -578,10 +579,6 @@ write_files:
         sleep $delay
         delay=$((delay < 480 ? delay * 2 : delay))
       done
-    }
-    back_off() {
-      touch $RUN/back-off
-      return 1
     }
     boot_once() {
       systemctl stop kafka-node-boot
@@ -648,6 +645,9 @@ write_files:
     has_word() {
       [[ " $1 " = *" $2 "* ]]
     }
+    has_command() {
+      type "$@" &> /dev/null
+    }
     retry() {
       local deadline=$((SECONDS + $1))
       until "${@:2}"; do
@@ -655,11 +655,12 @@ write_files:
         sleep 3
       done
     }
+    back_off() {
+      touch $RUN/back-off
+      return 1
+    }
     connect() {
       "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
-    }
-    has_command() {
-      type "$@" &> /dev/null
     }
     main() {
       [ $EUID = 0 ] || fail "run this with sudo."
@@ -685,11 +686,6 @@ write_files:
       fi
       echo "kafka-node: $1"
       "step_$1" "${@:2}"
-    }
-    stop_node() {
-      systemctl stop kafka-node
-      stop_containers
-      echo "Stopped until a reboot, or sudo kafka-node boot"
     }
     watch_volume() {
       while sleep 3; do
@@ -734,7 +730,7 @@ write_files:
       systemctl -q is-active docker
     }
     require_docker() {
-      is_docker_active || fail "Docker is not running."
+      is_docker_active || fail "Docker is not running. For the cause, run: journalctl -u docker"
     }
     check_quorum() {
       tool timeout 50 kafka-metadata-quorum --bootstrap-server $BOOTSTRAP describe --replication 2> /dev/null | awk '
@@ -783,6 +779,11 @@ write_files:
       cat > "$1"
       chattr +i "$@" || true
     }
+    stop_node() {
+      systemctl stop kafka-node
+      stop_containers
+      echo "Stopped until a reboot, or sudo kafka-node boot"
+    }
     stop_at_shutdown() {
       if [ "$(systemctl is-system-running)" = stopping ]; then
         if is_docker_active; then
@@ -796,30 +797,76 @@ write_files:
       is_docker_active || stop_broker_process "Docker is not running."
       compose stop
       rm -f $RUN/full $RUN/stopped
+      flush_volume
     }
     stop_broker_process() {
       local pid
       for pid in $(pgrep java); do
-        if [ "/proc/$pid/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]; then
+        if has_kafka_data "/proc/$pid"; then
           log "stopping broker: $1"
           kill "$pid"
           timeout 120 tail --pid="$pid" -f /dev/null
+          flush_volume
         fi
       done
+    }
+    flush_volume() {
+      if mountpoint -q "$MOUNT"; then
+        sync -f "$MOUNT"
+      fi
     }
     check_volume() {
       check_claim
       pgrep containerd-shim || find_by_uuid
       if is_volume_mounted; then
         has_free_space || fail "$FULL_MESSAGE"
+        repair_time_indexes
         lock_if_blank
       fi
     }
+    repair_time_indexes() {
+      local segments
+      if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
+        return
+      fi
+      segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data."
+      if [ -z "$segments" ] || is_kafka_data_in_use; then
+        return
+      fi
+      log "deleting the indexes of $(wc -l <<< "$segments") segments, which Kafka will rebuild."
+      xargs -d '\n' printf '%s.index\0' <<< "$segments" | xargs -0 rm -f
+      xargs -d '\n' printf '%s.timeindex\0' <<< "$segments" | xargs -0 rm -f
+    }
+    list_damaged_segments() {
+      local files
+      files=$(find "$MOUNT/kafka-data" -name '*.timeindex' -size +11c) || return
+      [ "$files" ] || return 0
+      xargs -d '\n' -n 100 -P 16 tail -qc 12 <<< "$files" > /dev/null || return
+      xargs -d '\n' tail -qc 12 <<< "$files" | od -An -v -tx4 -w12 | paste - <(echo "$files") |
+        sed -En 's/^( \w+)? 0{8} [^\t]*\t(.*)\.timeindex$/\2/p'
+    }
+    is_kafka_data_in_use() {
+      local process
+      for process in /proc/[0-9]*; do
+        if has_kafka_data "$process"; then
+          return
+        fi
+      done
+      return 1
+    }
+    has_kafka_data() {
+      [ "$1/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]
+    }
+    has_data() {
+      [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
+    }
     instance_metadata() {
+      query_metadata "$1" || fail "the instance metadata service did not return $1."
+    }
+    query_metadata() {
       local url=http://169.254.169.254/latest token
-      token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token)
-      curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1" ||
-        fail "the instance metadata service did not return $1."
+      token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token) || return 1
+      curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1"
     }
     use_aws() {
       PATH=/snap/aws-cli/current/bin:$PATH:/snap/bin
@@ -1010,9 +1057,6 @@ write_files:
       rm $marker
       change_dns_record DELETE "$address"
     }
-    has_data() {
-      [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
-    }
     volume_id() {
       volume_serial "$(findmnt -no SOURCE "$MOUNT")" || true
     }
@@ -1043,11 +1087,12 @@ write_files:
     }
     wait_for_cluster() {
       local brokers='' partitions='' others=''
-      if ! retry 60 find_cluster && ! find_brokers; then
-        if ! has_data || is_peer_listening; then
-          fail_as_waiting
-        fi
-      elif [ "$brokers" ]; then
+      if has_data; then
+        { is_peer_listening && find_brokers; } || fail_as_lone_copy
+      else
+        retry 60 find_cluster || find_brokers || fail_as_waiting
+      fi
+      if [ "$brokers" ]; then
         retry 30 check_partitions || fail_as_blank
         sleep 3
         check_partitions || fail_as_blank
@@ -1063,6 +1108,7 @@ write_files:
       brokers=$(ask_peers list_brokers) || [ "$brokers" ]
     }
     list_unreachable() {
+      local name
       for name in ${1//,/ }; do
         connect "$name" true || echo "$name"
       done | paste -sd ,
@@ -1078,6 +1124,7 @@ write_files:
       [ -z "$others" ] || has_own_data
     }
     list_other_replicas() {
+      local name
       for name in $(sed -En "$1" <<< "$partitions" | grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
         has_word "$BROKER_ID $2" "$name" || echo "$name"
       done | xargs
@@ -1085,7 +1132,12 @@ write_files:
     list_awaited() {
       list_other_replicas "/$NO_LEADER/p" "${LOST-} $brokers"
     }
+    fail_as_lone_copy() {
+      fail "this broker has a copy of its volume, and no other broker responds. Start the other brokers." \
+        "Only if you are restoring all of them from one backup, run: sudo rm $MOUNT/.volume-id"
+    }
     fail_as_waiting() {
+      local down
       down=$(list_unreachable "${PEER_VOTERS-}")
       fail "waiting for ${down:-${PEERS%% *}}. Check its instance, DNS record and port."
     }
@@ -1101,6 +1153,7 @@ write_files:
       fail "this broker has $state, and would erase the replicas on broker $others. $advice"
     }
     step_elect-leaders() {
+      local brokers partitions down
       export LOST=$*
       if [[ $LOST = *[!0-9\ ]* ]] || has_word "$LOST" "$BROKER_ID"; then
         fail "name only other brokers, by id."
@@ -1168,11 +1221,11 @@ write_files:
     require_kafka() {
       local name
       for name in $BROKER_SERVICES; do
-        is_running "$name" || fail "$name is not running."
+        is_running "$name" || fail "$name is not running. To start it, run: sudo kafka-node boot"
       done
     }
     FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
-    STALL_MESSAGE="$MOUNT is stalled."
+    STALL_MESSAGE="$MOUNT is stalled. Check the status of its EBS volume."
     step_room() {
       rm -f $RUN/stalled
       if read -rt 60 < <(write_to_volume > /dev/null || true); (($? > 128)); then
@@ -1203,6 +1256,9 @@ write_files:
       fi
       touch "$MOUNT"
       sync -d "$MOUNT"
+      if [ -e $RUN/full ]; then
+        flush_volume
+      fi
     }
     measure() {
       df -m --output="$1" "$2" | tail -n 1 | tr -dc 0-9
@@ -1230,7 +1286,7 @@ write_files:
       local name
       for name in $BROKER_SERVICES; do
         if grep -qsx "$name" $RUN/stopped; then
-          log "starting $name"
+          log "starting $name: $MOUNT works again."
           docker restart "$name"
           sed -i "/$name/d" $RUN/stopped
         fi
@@ -1297,7 +1353,7 @@ write_files:
       check_usage "$MOUNT"
       require_docker
       check_host_name
-      names=$(compose config --services 2> /dev/null) || echo "services are unknown"
+      names=$(compose config --services 2> /dev/null) || echo "services are unknown, because Compose rejects $COMPOSE_FILE."
       for name in $names; do
         check_container "$name"
       done
@@ -1314,7 +1370,7 @@ write_files:
       fi
       check_quorum
       echo "$2" | sed -En 's/.*\(id: ([0-9]*) .*-> ERROR.*/broker \1 is registered, but does not respond/p'
-      topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown"
+      topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown, because kafka-topics failed"
     }
     check_usage() {
       if (($(measure pcent "$1") >= 90)); then

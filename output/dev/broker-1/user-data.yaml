@@ -1,7 +1,8 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of dev, kafka-1.example.com, launch c28c5222
+# In the EC2 console, paste user-data.gz.base64 instead of this file, and select "User data has already been base64 encoded".
+# Not for Auto Scaling groups: a replacement would start without data. See README.md.
 # Troubleshooting: sudo kafka-node status
-# Not for Auto Scaling: a new node has no data. Render with identity: volume and route53: {}.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -39,6 +40,7 @@ write_files:
           KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: 1
           KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS: 0
           KAFKA_CONFLUENT_SUPPORT_METRICS_ENABLE: 'false'
+          KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1
           KAFKA_NUM_PARTITIONS: 3
           KAFKA_OFFSETS_RETENTION_MINUTES: 43200
           KAFKA_REPLICA_LAG_TIME_MAX_MS: 30000
@@ -100,49 +102,881 @@ write_files:
         restart: unless-stopped
 - path: /etc/kafka-node/node.env
   content: |
-    DEVICE='/dev/sdf'
-    VOLUME_UUID='4fad887c-79c6-f10e-dfa6-0c73c637c38e'
-    MOUNT='/data'
-    FSTAB_OPTIONS='defaults,noatime,nofail'
-    OWNER='12345:12345'
-    REPOSITORY='https://github.com/confluentinc/examples'
-    COMMIT='22c78d174b0974e79910890866965fffd55caa52'
-    DIRECTORY='cp-all-in-one'
     CLUSTER='dev'
     BROKER_ID='1'
     BOOTSTRAP='localhost:29092'
     PRODUCER_OPTION='--broker-list'
     STEPS='packages disk mount directories secrets start verify services kafka-manager checkout'
     OPTIONAL_STEPS='checkout'
+    DEVICE='/dev/sdf'
+    VOLUME_UUID='4fad887c-79c6-f10e-dfa6-0c73c637c38e'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='12345:12345'
     DATA_DIRECTORIES='zk-data zk-txn-logs kafka-data'
     SECRETS='APPLICATION_SECRET KAFKA_MANAGER_PASSWORD'
     COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
     COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
     BROKER_SERVICES='zookeeper broker'
+    REPOSITORY='https://github.com/confluentinc/examples'
+    COMMIT='22c78d174b0974e79910890866965fffd55caa52'
+    DIRECTORY='cp-all-in-one'
     NAME='kafka-1.example.com'
+- path: /etc/systemd/system/kafka-node.service
+  content: |
+    [Unit]
+    After=docker.service
+    Wants=kafka-node-boot.service
+    [Service]
+    RemainAfterExit=yes
+    ExecStop=-/usr/sbin/kafka-node stop_containers
+    TimeoutStopSec=10min
+    [Install]
+    WantedBy=multi-user.target
+- path: /etc/systemd/system/kafka-node-boot.service
+  content: |
+    [Unit]
+    After=kafka-node.service
+    PartOf=kafka-node.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node service
+    RemainAfterExit=yes
+    Restart=on-failure
+    StandardOutput=journal+console
+    EnvironmentFile=-/etc/environment
+- path: /etc/systemd/system/docker.service.d/kafka-node.conf
+  content: |
+    [Unit]
+    RequiresMountsFor=/data
+    [Service]
+    ExecStartPre=/usr/sbin/kafka-node check_volume
+- path: /etc/docker/daemon.json
+  content: |
+    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
+- path: /etc/systemd/system/containerd.service.d/open-files.conf
+  content: |
+    [Service]
+    LimitNOFILE=1048576
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
     #!/bin/bash
+    # Runs the STEPS of node.env at boot.
     set -euo pipefail
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
+
+    # The steps `disk`, `mount`, `directories` and `checkout` run these commands after their checks.
     make_file_system() {
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
     }
+
     add_to_fstab() {
       local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
       grep -qxF "$line" /etc/fstab || replace_fstab "$line"
     }
+
     set_owner() {
       chown -R "$OWNER" "$1"
     }
+
     check_out_commit() {
       timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
     }
+
+    # Formats the data volume if it is unused.
+    step_disk() {
+      local disk
+      disk=$(find_by_uuid)
+      if [ -z "$disk" ]; then
+        check_disks_readable
+        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
+        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+        refuse_group
+        format_disk "$disk"
+      elif was_mkfs_interrupted "$disk"; then
+        format_disk "$disk"
+      fi
+      rm -f "$MKFS_MARKER"
+      sync
+    }
+
+    # An unused EBS sector is all zeros, or random if encrypted.
+    is_unused() {
+      local count
+      count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable. Repair or detach it."
+      [ "$count" = 0 ]
+    }
+
+    # od prints each sector as one line of 8-byte words. Random sectors have no word of zeros, and no 8 words of ASCII in a row.
+    list_used_sectors() {
+      local all_zeros='^[ 0]*$' zero_word=' 0{16}' ascii_word=' ([0-7].){8}'
+      od -An -v -tx8 -w512 | sed -En "/$all_zeros/d; /$zero_word|($ascii_word){8}/p"
+    }
+
+    format_disk() {
+      start_mkfs "$1"
+      # Random bytes can look like a signature.
+      wipefs -a "$1"
+      make_file_system "$1"
+      udevadm trigger --settle --name-match="$1"
+    }
+
+    # Mounts the data volume.
+    step_mount() {
+      check_file_system
+      mountpoint -q "$MOUNT" || lock_mount_point
+      add_to_fstab
+      mountpoint -q "$MOUNT" || mount "$MOUNT"
+      is_volume_mounted || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # replace_fstab LINE: replaces the entry for the mount point in one rename, and keeps the original file.
+    replace_fstab() {
+      [ -e /etc/fstab.orig ] || cp /etc/fstab /etc/fstab.orig
+      awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > /etc/fstab.new
+      echo "$1" >> /etc/fstab.new
+      sync
+      mv /etc/fstab.new /etc/fstab
+      systemctl daemon-reload
+    }
+
+    # Creates the data directories.
+    step_directories() {
+      local name
+      for name in $DATA_DIRECTORIES; do
+        mkdir -p "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || set_owner "$MOUNT/$name"
+      done
+    }
+
+    # Starts the broker, unless that could lose records.
+    step_start() {
+      has_free_space || fail "$FULL_MESSAGE"
+      start_docker
+      repair_time_indexes
+      refuse_blank_broker_in_group
+      compose_up $BROKER_SERVICES
+    }
+
+    # Checks out cp-all-in-one and installs our compose file.
+    step_checkout() {
+      local repo=/opt/kafka-node
+      if [ ! -e $repo ]; then
+        rm -rf $repo.new
+        git init -q $repo.new
+        cd $repo.new || exit
+        check_out_commit || back_off || fail "git fetch failed. Check the outbound internet access."
+        sync
+        mv $repo.new $repo
+      fi
+      cd "$repo/$DIRECTORY" || exit
+      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
+      # Compose then uses the original here too, with the same project and variables.
+      if [ ! "$COMPOSE_FILE" -ef docker-compose.yml ]; then
+        write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+      fi
+    }
+
     main "$@"
 - path: /etc/kafka-node/support.sh
-  encoding: gz+b64
-  content: H4sIAAAAAAACA508W3vbNrLv/BUIq0aiY4qSkjixE6V1Y+XUJ759ttM9u7arjxYpmzVFsiTlS2ztbz9zAUCQUtLuPjQWQWAwM5g7hi1KPy/Hs5tp0XHEo3WbxvNZOC7CPPJjYbf6tvgAf/Y/fzoZ728ffx4d2+LpSZT5PLSKh2RiLSzj3dALy4l3409vfDdJg9CbpvnML8soubLu/IK2GUdJGeb5PCvDgLaM0wlsxTta/GfY6iwj4uDGeVjO88S6ysNMuH8W9/CGp9hNLJ8/F2cw1slDPxhfh/dMTH+wIfqOLYai1xcXgL16TaikgXC3E+GW933h/gErBrZwD+DvS5uXI+XCDURbtGHtNEqC8eXDeD6PTFKCqLgpLPoXCLmMbyIAOxFeEN56yTyOAb748mV3Z2i3Hn873PuyPxrjI3AsCRewYSpgZjQJieAz0foJsB2IC3wK76PSiqai02l17ibCvRPv378H1Ggz4NAHIM55J8rrMLGmfgSMK8LbMFdIiWv/NoS3USEu8/QmzNsFYdIVO2HpT65xoZik2YPwkwB4fZmm5ZZodeICqAC6k1QcbO+P1k9Gx7vbe4K3Babc+/lV4djAECucXKcaIYNHiT8LGzxCQpD9cZQA8BBWPe6Mftv9OPKKwLu/DRa2pEQeOkAHeaKlIkokP29n4VrSfyeCFMHRiTP3aEeJiU0nruH/QEuB1RdyAwNp29gtgAORj6IPtBiAiRTcXESBOylzONRLLSLIeDjwfm/wCh6vgUR8fDmoxOe8ByL0JCbzEh894U7Fy/oGRZNZ3yV9BcmMfVzwZGDnT9ZCDD5UYljXdd6uOmd5xJIk1rdUtGHNWc/d9N3pxRqqwOQ6nNyM6bTHeJb+Zdw85oLRRiXRSqE3yliihLsrBq831we9gVOjlAVJHe8zgjKsKTURi8ztb0iFsVs4S564oWCe55qHzvrR4p0KMU8U/l1xHGZ+lAvEg/UiKru2lghpNAp/lsW1cyrCSZnmoFvweCP/WHKQLAE8A/eF616FZfF1yarxOpjZUZA8IMxxrCAQ0XRIZ3FZDPsbn0FJ50k5fN0fiKL0y3kxRONhgFpeUdxEGYKWyLli45XjfGM1ngDNwyN41dvcEG/7mwMwBEX4p+iJCoonAAUAY8IFC+SwUK7GwW7RVFvS0P8WBczqqBhLOZ3hdOkz6HeWgisBL4CW//DLwWll89HozPAdCDKevJ7hLEuFMrsXWpqnUQxa8VCU4Yw2A8FTAPVOhh7hrs8EKNqqlzVZQ+uKwAUDF34peAnY5ULgnDBA4UOzy/K2QMm6YdLHRC+TfxOAeLqZ3tI6Ey7KEygWeDCTXHIbUtR5r0magIVKCkKlEGlCVj+HPUnrumI/JScRzgCHyTW471y8iCrqlPtfWMdfDoZePk8Mj2+dnG6fjk6GLXjnAZFZYSE1Y8A/isd4pqZ1CGP/Yfiyx5EEM2VSgu0EUC7LX4HhiWD4gOLMCu/Didj8IGgD2DsJ8y7pGZ4SLXETsakcx0y4+VS0GCkrjIvQ4kmbyN0y9zPRRp8q+m1xOjretwhPAXDHhDzJMUCh3S79yY2bTqc1K4rsqOiIQ7CTLXq2eBQ0g36I9+LV2574iSeLNfDoW/wb9ZtlHTcYwwbEojKdg+GpbWz6IuJqmkyYnxXvijLNRHUeLs77NtMUM8z1FcMRwBKsBk81q9Asqt+mTYRnpeG9SnDVcrQ0NAVt/cnp6OiEWN4VzUgS/+mGyS2eM9iELEwCiCox/IPVNuug2l+NSimQu/fRlqRZGaUJRZS8EI7vEsz5TdPft3gVWyC5G5EFqjq+S/MAIBC+MjIkBB4RNYQi2QiDagAnvRMLhqf1oIpj2zjWJqDIGA+m81yFcXPzx8Oj093Dg+29MaHhLhgR4xhqp+CX4ZAtjIDoG7iO2j+sduPo6RnHYfiuER2h1CDDP6jXyDBYs3swBqE6gNj/IUQT2JP8GHx43sd4J1TwQOCubBOipLgCWAVehCGoDkdSIPAmDIBaABXtwvu9ko8t4XltRwqHcch9UwjCoXpjRKr0AoJc2tM20IG9IHxGcWr1pXHW00xNjKOiXCn23xJu4jTxWXGfRbERjeLgVqvzvjnPMSOR8D5LQdB+PdwfgSlGG74z+mV3+2D86fjw4HR0sINulTIuf1JGYNf3Po639/aGH5E8wpd3MznZWgM2PB9g8A5US6JQ1X62LTaW8EpJIr0+A6+LXELvCotbA2GviQtOr8r8oWbyKd4P0S6ejD4eHuyciBewFIwgm14Q7J+3Bhj6A6eqOe/1SseMmNjgvlTcANeWQORE+xGgl6AVZTQLUwi0+6/FpV9cYyhuk0F8+V7a8XKSea3HvrfleQvUWUz7apEykztJZzPIi9g6P2QhcUQ8r0+cgWtlnojWCEMPyDRNJwx6xAnYXVRei2IepOBlwRuXPiaGwUy86fXITlsTvwgFoOUuQH7I3jtCW33x7h3mypwmNjwsvQM34JAzGJMVpyE0aDB4nd6N+QG5PUDLAa/LNI0dMqH4S58DvgLCsxSQgYSFAiQOyFAPEb6MJ8K8UCM+6MP1vAzSuwSG7vxyci3XOMwzgLnmCJCHWNlrHgwLHysK+oUKv54Jg/+slGPiTM2g2PPCvwL5NZwXcuYJcXqSBJ+57h9Fmlw8SZqeiFhKQbrd7lPrkdTU84T3tGAtIInfeCXNHWNCJrjNNl6eQtE2rQ3J11u0JehxW33ytrZ0t28r61NTOzDekrS+rfkP7NCn+H1XbzVOQ25xAqMZ2EtWL19m9euY3KD0NbmFG5onRnveXVPUyspGmkmGHgMy0YiFKDSU6ugXN2OuMxQypAFeK3V83ZNb8wzXzyL3FmaCfYYYlmKNAgM0Fxkc5qL1y+Hh6cnp8fZRUzfJAJv7sKmJgsKC/8DSSIMKAtPqGDg5C+VL3FEi2p77QYyOjw+PveCdKLzu2nknAovfwXz3AsS1u+ad970M8/YCba6b6MqHMtmwnS2NIfzU5vDxl+PDz6Pj8e7OFmcb2jxSCgSqG4Q5pM9ZHE18leL4dxDKfmqfl1hr8o5A1CL0XeDo8GUcv3hhyRUFbFPAr7LTer2OZK8Le90GZwhhAATW+m0xvwSOdlob62LDqU2cik7rlXj2b+HtgZUN8y1BRHuOgKgTjS5shsGzwJkK7Huh9ndE7F9dQXQA0xYWOB3W2o5c7Igsx0xNPgJb0in8gwbPFpkiTBanIGOLCQebQEjACoR8/CYIPw8FcdOtuAkSjZUKUINo8j055Al/IXrkBBcEwRC1snwYtttwHn/OozwEIzwB+ZJ+viT7T5kp/O5rL49r3BJNQesRgihwc6fbuxBHubxakAlxI9GCibJatxDsvtr0DoJhfH+0ffor5NT4xxb/u/3b9piCAbulf9uEdRsXS/QpBMVdxhwVNAwLpNRR4cqAQRKzaFDHprkBp3JzO0wE+LkEYhIZPHZtnWOHSRHO6rUiKl4VkzzKymGbFKrIb3OwwS+RezJShuQUDNX75y/bFF3RGoyuOibXmFssMsilz9ufPm+P/3UISjg6Aj0EXh+MPp5yOW4di7lcsJDhA3AJ4SLbGB1brICO1VjS+n+l6WcwjDCE+TxjxGQDYr74c57m8xmX46rQtbsmvqYAB9dtsYXxKCzQo16bTD9W5w2OG6zK4jnoQjH05kXu0bgXR5ceT/YmceTKGXiyfKx34nbWnfn345mPnoLKL71Xb1+/2TCK+koKwgSLYZSM34lKpJ8pZqioQBptKdZVhqd2R2Qxllf6NtMAIO8qMYr6eLh/dHgyGu/ub/8PSCuaSAryVD5sqQWZPJotSaUrcbCr3eRUyFLlKXIZRU4kHjbUVO3+y/bnEaRIaOYaFLpTA8lPu3tSoyqw4zmHKlWoOeNUSEGYZ1jndd0MveQsKgo0Yq4LeIQlD1IIZNK8sHB8HM0gpmGzVW3GFRKOP+hnHmpm/mxruaFchZZKgoBBGQo4ENR+fOyeYOrTHeGsxaKt8jbTn7PaddlkSC1erfmq9CZ3ygpUVmQcHf/vrX6LqlEASRctWJZnfg4LjEy0ixOk8cSa1qNOMV2jeqvjozA2M1eGtjwN8eOKip7DgnGXR2UIXJ7NS127lkUvwN6N9MGQdoBDoQyxX6+M/WxWxZohsApiiT2VeoGF5QdX8pVqk7g4Q+FQBHBGW+O1fCM5TVEgepZBzzBNhAsQ2IwJiebGICvFDOmlcHWKRy8LeBQ7rrTzBIQ3HGd5ChFw8W2zr/QAF31/K4ldHbAhLlkUkOWHv2z4MxLRP/xb3zFugTxc6bVgFmXF3q2fk3UkV+8FfunbIDBTVdWUlSYeV6yXBQB5IIwRh+k3EWksQLcrnQf+c73ChfEhv0VCq1C1StvNPIqIYyr0mQRucR3NyJ0ad4xSGOr1cIkspiXTPAzHReZPDEfc+vRlb2+8Pzo5Qduqzh+SDJh2o00LADYzLD8r8YpCCVp2g8YKkJtGV3OIsFxfi1hjoVQKKZr8JxBXkEHh1W/3fgqCgZdmHA5RxVpC9+cBzOIV3Sh1qmOoykKGC5EYgpH5E4wrnFtoVUMPU6Ey6sk8B082mBYgD1cFYYIIuOAexb0aBWJWELGEtVkE0LTBWmNjva8mZMWi769B1NioPVuF1WSWfZuvkmMP89lYA42m0zlkfoWOYb7PDJYQAwLJBzwTqi6ExKAQ5fBRngXED+v+zP+aJhDaz++7eMMzjqaQ0oBCRjGa1GFvoUnU7gkEEC8bmpec+M+Q72+U0DuGK+C7PiUYq+4emxDQ+ziVNkB2IYsXYKKAnz7AAHEvRItvhrviE2gV1vnMW2Tzihv0b57MMYpT6FSqRleJ12kMqV8KGIICgD3piu1S3q2b1+4SDWNr2+JuCaJI3+KSJKzqnVAz1A3TirVwlGxr660RqnFDk2KcAgWFnJaqa1Z5z6muginbxlVjdUn5JLAVITbY3Oo3blTxgspuEVibK2IqbzchGXhgBehrmKfFsP37mehdrLXaAp+p9DJsi95jfwNCFr+YRJEaw0z9zUXXeXwLCZ9q5bjFbo63wr3Du9Iq27e9lt4C832vpaE/dVoVWATmZdTIUDGY0yXdOMPxwF2UhfAbbCM9zvyb0LxJ5NE5SJUfzMB2RldXICCkTyVH2SBo7gwrL0NZxyctISsvo5LG5eS3bkHhGJq3hpYfBOMyHU8B68vvrKM31a3ikrOpjthPpIjL63M1Qd9pdsWXhMHR5fmCqhXgmhgHWSKFmI0uemismwJXuFYKkX413pzCpZFb3nKo0W+3BuLZkEfb5vIPJoAkvFPVGuxtWnpHujG7bQwbj0aGFPjhLE0g+I5TP6jMWk7SHNVaA/B06xnrzvbp9nhn9xgS0cPj3RFfDTQvdj2Zw3DsCOE6pv8/zrd+vGrMkBfbh/84wN4n4iFI1hjCTzijBjAZgxC2BSYOZRNTeTnEq7pGiXE+8+G4e2/eWCqYlndBJmUno4/Ho1MmSKXt9u+0+bBr6+slnUC3VIZIvTGueC84egNGe2AskzD2cvCA6cwjf0CnpjYmWqgcpUaW7+dmYemjJcYdOdzHokC7raN/eDSLOeF9KRnwaCZ9P3prC4+uIHEG4IvJgL3MJMo1tIg5nDPLZ1yJRhS9uFsonKUJr5hbm62IRTm0UTSNR/MyTp0o2iV9Wfg3QkKzxmDmmC1ZtTwZHaN/OlEbQL4fTR9kJl3mD2Kzh1GpjNhhod7I8HhgJwLOCcIiSxOK3TGE6IKnZcOmY1+5wpGFKg13Ve5eVWwedY3uxx/FGl77QHi6qm4Dh2MWjCtF4DJ+QxMKFmuIdDIIPEEswZvNCrPYRwf/l+nq9/gKZ0dboUjJPIljbXIPjJZTVzGar9IdQ+IboG1VBNFYJCWEaZQZMkmwJ10nqZIXCwOi4SdRmuhxvM4lB69Y8GJoy2JXp/XIsH74Abz0edJewNFJCeYXUk0lgxSEWm8KhAYxCwhhUE3SxQyNE+dLVW1EBib6TrB+MAbj1fW4+f67JrrBTea3roNo3lSKZRb/quTXtLdsJiCgB8xzswVA1N5sLRWcNH2iZ1EQk9ANOJc297cPQJWPx0fbJyf/ODzewZpgmA8h0oiSLbyyWGmmnizKjtziZDoTkL2692AUhfsZTDBx5Dotyq3NXq/nTeI5YA+h3rnlUpLswsIwmWAt1v568ytMROk1ta1GTlWK/dfn8a+HJ6cnYMUBViDLQ62Pe1/AWB8/p1W/cUFxOOgOur3n4KHmYKUfjvK0TCdpDFYZHMyX493Tf46Pjg9PDz8e7rlHe9u7B6ej/ztdPM/SOP6YJgVELXkxRCuAlMoGxpFo78BpPHvyY4xNH7ChFnBvq+MhUwRCa4gFLEyHHuQ8ZpdTVXJq4fsqV5XNMThI4QTmWFESUaBVjU6C6kG39bIZhM0p5YMlRjWwkjEEOIVg5Fr1i9k6ZKlA0i9U8gkaBXzwWirU+Ketd2zUvkS9qNp9mMXoixuNOMuTFDeaIov1lRUgFa+au6NrFV1uaDYBDetg2dWZLkyFgKh5WFDqilESQ7pGTWwy0eL7TiyV4RhYl2A+QYGmrDyMwzKUYasHDgpvfYCvJ6fbqzehXJZZj0KD16DNGpqcolqcQSpKsdEDdr7vMN0QjMsUcMUFqvMOO7x/wnbuwVvd0G10hCnwVCsDm6VgUauI4dzF5929vWWPU5VUVkb42tAsRxD3kITSA2g2XUVlQF4MmgJmpL3cIyi9UwXD0BOjBAgIsZFXVUD1zDJuloAqHtBC2Qs/C/0CK1NUdKjaH8WHoaj4t8ysWiBEDYAySuBWwb9asJq5RllZH7KqmX+L1xby9SpP76aFkX3VacsmoZGbOSBLb18bzf54CHgD4MbYjVstK6KvobHKA0vvOPvaI0hxtyvm6v0prEYbrQYWlgTKdwpT4cIxujKQsLlrYVB1wGPflux4n4ieuynbaCphMKxsHIHFG26+1c1RVXlYl2N5ygZi+l2+DBma46hicnWETXf/twvbGDqYsYHqLlIx2HJYsLKIzLdXVEM2ch/KaGpVcOlJqc5MecJAh3Liua4j3/lgxBdN5fnPQ5qpML+n4V1MdOqk4G27IsXW922Mg750oxAlwjILPntBHWCtld7U9KXzWaXeHso+dq8v20Ws9btkGOS1kJIk/YLv4lddX33j/rtyfZXtauy18iY6o1qQ+6e+lTDu5BoyspqH5jUOMYtzvKp7qx6kxFGokq0C6ZtnFPzogJ3yWktOHNYbYfRWcgC/0DByJI4hcB1/rsDQ6arU0imRrLnq7Vo0y1ha5RC0lUyiKTKs2tHkjnYtT6gvlFdpfax4cDeXNhEMjIb09gZEyqfZtJsZNjJ2OTfBC1gNrtHZKZlJPxWveBwiq2LiZyEjoeqNGKp3zn7fulhztjpnvvsVfnS2hPNTp7vmePZ5394SjzZ1osIv+3xgrwubO03x8ZW98LDtKPMLNPBFINYdxT9JyEt75dbUaeDZz+3l9bzw8dyeZ+c2mqR1cW4XYVjg01nrcYBNcOticUHjSBy+eKQe1GKBg4gBT8ZfF9SrZqDAVVJN/9nZ1iQp83jr4sLzrrDD6uz83L7wzs+fe1dtzW1DtBlDmbavaKJKIYKQiYNAxJX0b2HXpJyk7ezjYMu9hlClvH6AQfRd1+ALtWurjvCvb1xJs9VDjDcp+MnBpiowyM5nNqkQlbd/P8fCXdvwi/T1wR8pOH4/JoNziTe4RicezBn01NdzSihXliYslYcYYWHto496QGjVZFX3vkEmqeSTDTF9uyHOVeMz5JAyP6EeS+GtqEZTnWt1abne2KzjaEyTVSj0EGKVuAr0lkNPubpevDKR0ofZLBLRHMxm6Tbnr4sttSYIp9pbv+c2s5skvUvsbxVmmlUt26y+LlMnKedVJAmyr0CbEAsOiSpqyoKAZj/vit0pMNfH1jhIZAV3amKOw+V5lCYYTfObLW73bPia875ngSHzWl5X7KSqQkev0lzIkj1fXdEXGF710V9VPzEtMjfQ1FvZ/0Yd0Dz6eoeYkpqBXRfYFf2ZqoETGCN3O6eLqDy8irB+EQbr4nKOt8xhYSKB0q27/4Bfkzy6DJudMKtbNSvhWOpClOKxMGVUsWtV/NrnfGWzpwMbVURGGlbO/1Hg9dmqfFd9PtaQffOGLQiA/MKS6al6FmNKUq8gI4ZdfFxZ3L5CA4pN0q4uDC1sx+iKwU51BSBKrDYau36vu4Z/3gz47yb8dbA7ttWJ6GNSucCRXbLy0aPeWEPhqTkb3qTxLRxbmYJ1l1PRxoNsJVfgjvA4Sc7oqjmZIAeMjvK6Mja+jJkX6hshumQxojQuLNYjulpPEwgMXwzqhqp5sVjoL1GkxxEyOeJdlj9rRgU6U58cATvax6GOszv9l2+cNvKk9jnTi2G7K47AM/iX8QPWp9EdzsJZmj9021WDeWV/WIyQTfMMPSSD2XJlN9pCltslxrXYknApRJaC0D9ogWmMk9is7jOT1HxEDVosBIxgxfAjmV318oiAdA+Asyt70RwpZQOUr7UjHwUfxWptnkiUwQSw8YFj/5KtFSHQHsDgGcWgjKu8fJZTHL4kgIf26D5Cbe70gNWO0eOfpCJNXHSCoHqIFhOrPmHQG0o5U59PGOzjT46GK9qKcQf8LK3+oYf81nGeuBMw6aAdEgDoFOzDb9fQecufLjeY6gGgGlQlpL9YA9UvuK3aDWM4GQDoVODUElUW03u2Ho+OD3e+fISwi782c1v8ZmEs5tqwI8kZSM7UsCbuSC/BL2zZE43RS2tNDP8NitSpOPSk22CdJ4UV2Hf1rQAGMYZCYB+Nyyl5f4vQWIA94Y3qzdswg96LF6K/kDWPtN6WMk8ieR+qv8rZmUG6+YplsSgD/AAfi6Ic9wTyr1Ej7cpAQbx/L9qjw09t6+wLQL2wtqfAqaHsDZKTrH/4SVkMG59Z6rdnJ/zjwjoO8dsiAoHSit/bWaP7cIIfeAxd6gIuLiPzY9zm9znWKTft4IqTcDLs92YgcGe7TOcFYRIGvzwMZ/O4jFy8Q+iW6FhKC6j47/lRo+gbTFnmnoXfPBxOV72pmMIMgInD1QyQC1bxThqeYaXfFkBKAj8PDrmkJSP0F1I/rFFyG+VpMgPP+Anvh10iO6xG/xs21aWhG5hyhJHpEr+OObot9tGcFp/SfEj9jKuYcpSHq/li9h/+LaRlVzl3PHQpw9R4Pdox5Egu2tg0xwQWrSoksJAauUEOryiLJWuIee1llOFzf/Ntt/+22+v2vcEGjgfh1Ae5c6VzdzPQzALTy0f7Eixkfc3grTd4jauwvAmvBm8WF4v/XkqxhP+fae3fFkHzY6q/pa9G6/BqhVWC68d3/kPxl0L7n/OkakM1xDLNQlAU/F8GNMVSc2IPy64Hh3RpI78roO2XvikwSF7+7qDMH1yVg1SYGL2TjflLX6xXrdj/D/8yp03dSAAA
+  content: |
+    start_mkfs() {
+      volume_serial "$1" > "$MKFS_MARKER" || true
+      sync
+    }
+    MKFS_MARKER=/etc/kafka-node/formatting
+    was_mkfs_interrupted() {
+      local serial
+      serial=$(volume_serial "$1") || return
+      grep -qsx "$serial" "$MKFS_MARKER" && [ "$(read_hex "$1" 126 1)" = 01 ]
+    }
+    read_hex() {
+      od -An -tx1 -j "$2" -N "$3" "$1" | tr -d ' '
+    }
+    find_by_uuid() {
+      local disks
+      disks=$(blkid -c /dev/null -t UUID="${VOLUME_UUID-none}" -o device) || [ $? = 2 ] || exit
+      if (($(wc -w <<< "$disks") > 1)); then
+        fail "several disks have this broker's UUID. Detach the copy and reboot: $(lsblk -dno NAME,SERIAL $disks | xargs)"
+      fi
+      echo "$disks"
+    }
+    find_by_name() {
+      local disk
+      if readlink -e "${DEVICE/sd/xvd}"; then
+        return
+      fi
+      for disk in /dev/nvme*n1; do
+        if [ "$(device_name "$disk")" = "${DEVICE#/dev/}" ]; then
+          echo "$disk"
+          return
+        fi
+      done
+      return 1
+    }
+    device_name() {
+      nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 ' | cut -d / -f 3
+    }
+    device_names() {
+      local disk
+      for disk in /dev/nvme*n1; do
+        device_name "$disk"
+      done
+      ls /dev/xvd?
+    } 2> /dev/null
+    volume_serial() {
+      lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'
+    }
+    check_disks_readable() {
+      local disks disk uuid
+      disks=$(lsblk -dnpo NAME -I 259,202)
+      for disk in $disks; do
+        if ! uuid=$(read_hex "$disk" 32 16) || [ "$uuid" = "${VOLUME_UUID//-/}" ]; then
+          fail "$disk is unreadable. Repair or detach it."
+        fi
+      done
+    }
+    read_samples() {
+      local sectors blocks block
+      sectors=$(blockdev --getsz "$1") || return
+      blocks=$((sectors / 32))
+      dd if="$1" bs=16K count=512 status=none || return
+      dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
+      for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
+        dd if="$1" bs=16K skip="$block" count=1 status=none || return
+      done
+    }
+    is_volume_mounted() {
+      mountpoint -q "$MOUNT" && [ "$(findmnt -no UUID "$MOUNT")" = "${VOLUME_UUID-none}" ]
+    }
+    check_file_system() {
+      if findmnt "$MOUNT" > /dev/null && ! ls "$MOUNT" > /dev/null; then
+        fail "the file system at $MOUNT has failed. Reboot the instance."
+      fi
+    }
+    lock_mount_point() {
+      mkdir -p "$MOUNT"
+      [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them elsewhere."
+      chattr +i "$MOUNT" || true
+    }
+    RUN=/run/kafka-node
+    STATES=$RUN/steps
+    boot_until_done() {
+      local delay=30
+      sync
+      systemctl --no-block start kafka-room
+      exec 9> $RUN/runner.lock
+      if flock -n 9; then
+        rm -rf $STATES
+      else
+        flock 9
+      fi
+      trap 'exit 1' TERM
+      until run_steps; do
+        rm $RUN/back-off 2> /dev/null || delay=30
+        sleep $delay
+        delay=$((delay < 480 ? delay * 2 : delay))
+      done
+    }
+    boot_once() {
+      systemctl stop kafka-node-boot
+      exec 9> $RUN/runner.lock
+      flock 9
+      systemctl start kafka-node kafka-node-boot
+      rm -rf $STATES
+      run_steps
+    }
+    run_steps() {
+      local step status=0
+      mkdir -p $STATES
+      for step in $STEPS; do
+        . /etc/kafka-node/node.env
+        if is_pending "$step" && ! run_step "$step"; then
+          status=1
+          is_optional "$step" || break
+        fi
+      done
+      return $status
+    }
+    is_pending() {
+      has_word "$STEPS" "$1" && ! { is_done start && is_done "$1"; }
+    }
+    is_done() {
+      grep -qsx 'done' "$STATES/$1"
+    }
+    is_optional() {
+      has_word "${OPTIONAL_STEPS-}" "$1"
+    }
+    run_step() {
+      local state=failed error file=$STATES/$1
+      if [ ! -e "$file" ]; then
+        echo running > "$file"
+      fi
+      if IN_RUNNER=yes "$0" "$1" 2>&1 | tee "$file.log"; then
+        echo 'done' > "$file"
+        return
+      fi
+      error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
+      if is_optional "$1"; then
+        state=optional
+      fi
+      echo "$state: $error" > "$file"
+      log "step $1 failed: $error"
+      return 1
+    }
+    list_steps() {
+      local step
+      for step in $STEPS; do
+        if [ -e "$STATES/$step" ]; then
+          echo "$step:$(< "$STATES/$step")"
+        fi
+      done
+    }
+    export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
+    log() {
+      echo "kafka-node: $*" >&2
+    }
+    fail() {
+      log "$@"
+      exit 1
+    }
+    has_word() {
+      [[ " $1 " = *" $2 "* ]]
+    }
+    has_command() {
+      type "$@" &> /dev/null
+    }
+    retry() {
+      local deadline=$((SECONDS + $1))
+      until "${@:2}"; do
+        ((SECONDS < deadline)) || return
+        sleep 3
+      done
+    }
+    back_off() {
+      touch $RUN/back-off
+      return 1
+    }
+    connect() {
+      "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
+    }
+    main() {
+      [ $EUID = 0 ] || fail "run this with sudo."
+      install -dm 700 $RUN
+      case ${1-} in
+        boot) boot_once ;;
+        service) boot_until_done ;;
+        stop) stop_node ;;
+        status) show_status "${2-}" ;;
+        tool) run_tool "${@:2}" ;;
+        compose | check_volume | stop_containers | stop_at_shutdown | watch_volume) "$@" ;;
+        *) call_step "$@" ;;
+      esac
+    }
+    call_step() {
+      if ! has_command "step_${1-}"; then
+        echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
+        exit 64
+      fi
+      if ! has_word 'start services' "$1"; then
+        exec 8> "$RUN/$1.lock"
+        flock 8
+      fi
+      echo "kafka-node: $1"
+      "step_$1" "${@:2}"
+    }
+    watch_volume() {
+      while sleep 3; do
+        "$0" room > /dev/null || true
+      done
+    }
+    ask_brokers() {
+      tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null
+    }
+    list_brokers() {
+      local ids
+      ids=$(echo "${1-$(ask_brokers)}" | sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
+      echo "$ids"
+      [[ " $ids " = *" ${BROKER_ID:-none} "* ]]
+    }
+    count_under_replicated() {
+      awk -F'\t' '
+        /Partition: / {
+          all++
+          replicas = split($5, ids, ",")
+          in_sync = split(substr($6, 6), ids, ",")
+          if ($4 !~ /Leader: [0-9]/) offline++
+          else if (in_sync < replicas) lagging++
+        }
+        END {
+          if (offline) print offline " of " all " partitions have no leader"
+          if (lagging) print lagging " of " all " partitions are under-replicated"
+        }'
+    }
+    topics() {
+      tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"
+    }
+    tool() {
+      local tty=''
+      require_docker
+      if [ -t 0 ] && [ -t 1 ]; then
+        tty=-t
+      fi
+      ${IN_CONTAINER-docker exec -i $tty broker} sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
+    }
+    is_docker_active() {
+      systemctl -q is-active docker
+    }
+    require_docker() {
+      is_docker_active || fail "Docker is not running. For the cause, run: journalctl -u docker"
+    }
+    check_ensemble() {
+      local name script='echo srvr >&3 && grep -q Mode <&3'
+      for name in $(docker exec broker printenv KAFKA_ZOOKEEPER_CONNECT | tr , ' '); do
+        connect "$name" "$script" docker exec broker || echo "ZooKeeper at $name is not in a quorum"
+      done | sed 's/.* zookeeper:[0-9]*/this zookeeper/'
+    }
+    start_docker() {
+      local name plugins=/usr/local/lib/docker/cli-plugins
+      sysctl -qw vm.max_map_count=1048576 || true
+      systemctl enable --now docker
+      if ! docker compose version; then
+        mkdir -p $plugins
+        name=$(timeout 5m docker create "$COMPOSE_IMAGE" none) || back_off
+        docker cp "$name:/docker-compose" $plugins
+        docker rm "$name"
+      fi
+    }
+    compose() {
+      require_docker
+      COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"
+    }
+    compose_up() {
+      timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@" || back_off
+    }
+    pull_images() {
+      compose_up --no-start --no-recreate "$@"
+    }
+    start_error() {
+      docker inspect -f '{{.State.Error}}' "$1" 2> /dev/null | grep .
+    }
+    is_running() {
+      is_docker_active && [ "$(docker ps -q -f "name=^$1$")" ]
+    }
+    once() {
+      local marker=$STATES/$1.once
+      if [ -z "${IN_RUNNER-}" ]; then
+        "${@:2}"
+      elif [ ! -e "$marker" ]; then
+        "${@:2}" && touch "$marker"
+      fi
+    }
+    write_immutable() {
+      chattr -f -i "$@" || true
+      cat > "$1"
+      chattr +i "$@" || true
+    }
+    stop_node() {
+      systemctl stop kafka-node
+      stop_containers
+      echo "Stopped until a reboot, or sudo kafka-node boot"
+    }
+    stop_at_shutdown() {
+      if [ "$(systemctl is-system-running)" = stopping ]; then
+        if is_docker_active; then
+          docker stop -t 120 broker || true
+        fi
+        stop_containers
+      fi
+    }
+    stop_containers() {
+      rm -f $RUN/full $RUN/stopped
+      is_docker_active || stop_broker_process "Docker is not running."
+      compose stop
+      rm -f $RUN/full $RUN/stopped
+      flush_volume
+    }
+    stop_broker_process() {
+      local pid
+      for pid in $(pgrep java); do
+        if has_kafka_data "/proc/$pid"; then
+          log "stopping broker: $1"
+          kill "$pid"
+          timeout 120 tail --pid="$pid" -f /dev/null
+          flush_volume
+        fi
+      done
+    }
+    flush_volume() {
+      if mountpoint -q "$MOUNT"; then
+        sync -f "$MOUNT"
+      fi
+    }
+    check_volume() {
+      pgrep containerd-shim || find_by_uuid
+      if is_volume_mounted; then
+        has_free_space || fail "$FULL_MESSAGE"
+        repair_time_indexes
+      fi
+    }
+    repair_time_indexes() {
+      local segments
+      if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
+        return
+      fi
+      segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data."
+      if [ -z "$segments" ] || is_kafka_data_in_use; then
+        return
+      fi
+      log "deleting the indexes of $(wc -l <<< "$segments") segments, which Kafka will rebuild."
+      xargs -d '\n' printf '%s.index\0' <<< "$segments" | xargs -0 rm -f
+      xargs -d '\n' printf '%s.timeindex\0' <<< "$segments" | xargs -0 rm -f
+    }
+    list_damaged_segments() {
+      local files
+      files=$(find "$MOUNT/kafka-data" -name '*.timeindex' -size +11c) || return
+      [ "$files" ] || return 0
+      xargs -d '\n' -n 100 -P 16 tail -qc 12 <<< "$files" > /dev/null || return
+      xargs -d '\n' tail -qc 12 <<< "$files" | od -An -v -tx4 -w12 | paste - <(echo "$files") |
+        sed -En 's/^( \w+)? 0{8} [^\t]*\t(.*)\.timeindex$/\2/p'
+    }
+    is_kafka_data_in_use() {
+      local process
+      for process in /proc/[0-9]*; do
+        if has_kafka_data "$process"; then
+          return
+        fi
+      done
+      return 1
+    }
+    has_kafka_data() {
+      [ "$1/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]
+    }
+    has_data() {
+      [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
+    }
+    instance_metadata() {
+      query_metadata "$1" || fail "the instance metadata service did not return $1."
+    }
+    query_metadata() {
+      local url=http://169.254.169.254/latest token
+      token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token) || return 1
+      curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1"
+    }
+    group_state() {
+      local state
+      state=$(query_metadata autoscaling/target-lifecycle-state) || [ $? = 22 ] || return
+      echo "${state#Detached}"
+    }
+    warn_of_group() {
+      if [ "$(group_state)" ]; then
+        echo "warning: this instance is in an Auto Scaling group, and a replacement would not get its data volume."
+      fi
+    }
+    refuse_group() {
+      local state zone
+      state=$(group_state) || fail "the instance metadata service did not respond, so this may be an empty replacement in an Auto Scaling group."
+      if [ "$state" ]; then
+        zone=$(instance_metadata placement/availability-zone)
+        fail "this broker has no data, and an Auto Scaling group would replace it without its volume. Attach its previous volume, if any." \
+          "For a group, use the user-data from: kafka-cloud-init render $CLUSTER -o group --set identity=volume --set 'route53={}'" \
+          "--set 'nodes.host=kafka-{id}.$CLUSTER.internal' --set 'nodes.zones=[$zone]' --set 'delivery=[launch-template]'"
+      fi
+    }
+    refuse_blank_broker_in_group() {
+      if ! has_data; then
+        pull_images broker
+        refuse_group
+      fi
+    }
+    step_packages() {
+      if has_command apt-get; then
+        dpkg --configure -a || true
+        if has_command chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+          return
+        fi
+        timeout 5m apt-get -qq update
+        apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || has_command chattr git mkfs.xfs nvme
+        has_command dockerd || apt-get -qy install docker.io
+        has_command docker || apt-get -qy install docker-cli
+      elif ! has_command chattr cmp dockerd git mkfs.xfs nvme; then
+        yum_install diffutils docker e2fsprogs git nvme-cli xfsprogs
+      fi
+    }
+    yum_install() {
+      yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"
+    }
+    step_secrets() {
+      local name file=$MOUNT/.kafka-node
+      umask 077
+      touch "$file"
+      for name in $SECRETS; do
+        grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
+      done
+      sync "$file"
+      has_word "$STEPS" metadata || write_env ''
+    }
+    write_env() {
+      local text file=${COMPOSE_FILE%/*}/.env
+      text=$(cat "$MOUNT/.kafka-node" && echo "$1")
+      if ! echo "$text" | cmp -s "$file"; then
+        umask 077
+        echo "$text" > "$file.new"
+        mv "$file.new" "$file"
+      fi
+    }
+    step_verify() {
+      retry 90 is_broker_up || fail "this broker did not respond in time. $(check_container broker)"
+    }
+    is_broker_up() {
+      require_docker
+      connect "${BOOTSTRAP%% *}" true docker exec broker && list_brokers
+    }
+    step_services() {
+      local names name output problems=''
+      require_kafka
+      if [ -z "${IN_RUNNER-}" ]; then
+        compose_up $BROKER_SERVICES
+      fi
+      names=$(compose config --services)
+      for name in $names; do
+        if has_word "$BROKER_SERVICES" "$name"; then
+          continue
+        fi
+        output=$(once "$name" start_companion "$name" 2>&1) || problems+=" $name (${output##*$'\n'})"
+        echo "$output"
+      done
+      [ -z "$problems" ] || fail "could not start$problems"
+    }
+    start_companion() {
+      pull_images "$1" || return
+      require_kafka
+      compose_up "$1"
+    }
+    require_kafka() {
+      local name
+      for name in $BROKER_SERVICES; do
+        is_running "$name" || fail "$name is not running. To start it, run: sudo kafka-node boot"
+      done
+    }
+    step_kafka-manager() {
+      grep -q kafka-manager: "$COMPOSE_FILE" || return 0
+      sed -n 's/^KAFKA_MANAGER_PASSWORD=/user=admin:/p' "$MOUNT/.kafka-node" |
+        curl -sSfm 20 -x '' -K - localhost:9000/clusters \
+          --data-urlencode "zkHosts=$(docker exec kafka-manager printenv ZK_HOSTS)" \
+          -d "name=$CLUSTER&kafkaVersion=2.2.0&securityProtocol=${SECURITY_PROTOCOL-PLAINTEXT}&pollConsumers=true" |
+        grep -oE 'Done!|already exists'
+    }
+    FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
+    STALL_MESSAGE="$MOUNT is stalled. Check the status of its EBS volume."
+    step_room() {
+      rm -f $RUN/stalled
+      if read -rt 60 < <(write_to_volume > /dev/null || true); (($? > 128)); then
+        touch $RUN/stalled
+        stop_for_volume "$STALL_MESSAGE" KILL $BROKER_SERVICES
+        return
+      fi
+      is_volume_mounted || return 0
+      has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
+      if has_free_space; then
+        rm -f $RUN/full
+        restart_stopped
+        restart_failed
+        return
+      fi
+      touch $RUN/full
+      if (($(measure avail "$MOUNT") >= 8)); then
+        stop_for_volume "$FULL_MESSAGE" TERM broker
+      else
+        stop_for_volume "$FULL_MESSAGE" KILL $BROKER_SERVICES
+      fi
+    }
+    write_to_volume() {
+      is_volume_mounted || return
+      xfs_growfs "$MOUNT"
+      if (($(measure pcent "$MOUNT") < 85)); then
+        fallocate -l $(($(measure size "$MOUNT") / 20))M "$MOUNT/reserve"
+      fi
+      touch "$MOUNT"
+      sync -d "$MOUNT"
+      if [ -e $RUN/full ]; then
+        flush_volume
+      fi
+    }
+    measure() {
+      df -m --output="$1" "$2" | tail -n 1 | tr -dc 0-9
+    }
+    has_free_space() {
+      local limit=98
+      if [ -e $RUN/full ]; then
+        limit=96
+      fi
+      (($(measure pcent "$MOUNT") <= limit))
+    }
+    stop_for_volume() {
+      local name
+      is_docker_active || stop_broker_process "$1"
+      for name in "${@:3}"; do
+        if is_running "$name"; then
+          log "stopping $name: $1"
+          echo "$name" >> $RUN/stopped
+          docker kill -s "$2" "$name" &
+        fi
+      done
+      wait
+    }
+    restart_stopped() {
+      local name
+      for name in $BROKER_SERVICES; do
+        if grep -qsx "$name" $RUN/stopped; then
+          log "starting $name: $MOUNT works again."
+          docker restart "$name"
+          sed -i "/$name/d" $RUN/stopped
+        fi
+      done
+    }
+    restart_failed() {
+      local name
+      if (($(measure avail /) < 64)); then
+        touch $RUN/root-full
+      elif [ -e $RUN/root-full ] && is_docker_active && systemctl -q is-active kafka-node; then
+        rm $RUN/root-full
+        for name in $(docker ps -a -q); do
+          if start_error "$name"; then
+            docker restart "$name" || true
+          fi
+        done
+      fi
+    }
+    show_status() {
+      local replies brokers is_up=true problems text
+      replies=$(ask_brokers) || true
+      brokers=$(list_brokers "$replies") || is_up=false
+      problems=$(find_problems $is_up "$replies" 2>&1) || true
+      text=$(print_status "$brokers" "$problems" 2>&1) || true
+      if [ "$1" = --json ]; then
+        print_json $is_up "$brokers" "$text"
+      else
+        echo "$text"
+      fi
+      [ -z "$problems" ]
+    }
+    print_json() {
+      local steps text
+      steps=$(list_steps | escape_json | sed -E 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/' | paste -sd ,)
+      text=$(echo "$3" | escape_json | sed 's/.*/"&"/' | paste -sd ,)
+      echo "{\"up\": $1, \"sees\": [${2// /, }], \"steps\": {$steps}, \"text\": [$text]}"
+    }
+    escape_json() {
+      sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g'
+    }
+    print_status() {
+      echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${1:-none}"
+      echo "${2:-healthy}"
+      warn_of_group
+      df -h / "$MOUNT"
+      list_steps
+      if is_docker_active; then
+        docker ps -a
+        docker logs -n 99 broker 2>&1 | grep -v $'^\tat ' | tail -n 9
+      fi
+      journalctl -b -t kafka-node -n 20
+    }
+    find_problems() {
+      local names name
+      [ ! -e $RUN/stalled ] || fail "$STALL_MESSAGE"
+      list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
+      check_usage /
+      check_file_system
+      if ! mountpoint -q "$MOUNT"; then
+        echo "$MOUNT is not mounted yet."
+        return
+      fi
+      has_free_space || echo "$FULL_MESSAGE"
+      check_usage "$MOUNT"
+      require_docker
+      check_host_name
+      names=$(compose config --services 2> /dev/null) || echo "services are unknown, because Compose rejects $COMPOSE_FILE."
+      for name in $names; do
+        check_container "$name"
+      done
+      has_free_space || return
+      check_kafka "$@" | sed -E '
+        s/^this ([a-z]*).*/&. If that lasts while the other nodes work: sudo docker restart \1/
+        t
+        s/$/. Do not restart or replace this node./'
+    }
+    check_kafka() {
+      if [ "$1" = false ]; then
+        echo "this broker did not respond in time"
+        return
+      fi
+      check_ensemble
+      echo "$2" | sed -En 's/.*\(id: ([0-9]*) .*-> ERROR.*/broker \1 is registered, but does not respond/p'
+      topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown, because kafka-topics failed"
+    }
+    check_usage() {
+      if (($(measure pcent "$1") >= 90)); then
+        echo "$1 is $(measure pcent "$1")% used. Enlarge the volume."
+      fi
+    }
+    check_host_name() {
+      local address
+      read -r address _ < <(getent ahostsv4 "${NAME-localhost}") || true
+      case $address in
+        '' | 10.* | 172.* | 192.*)
+          [[ $(ip -o address) = *" $address/"* ]] || echo "$NAME resolves to ${address:-nothing}, not this instance."
+          ;;
+      esac
+    }
+    check_container() {
+      local status
+      status=$(start_error "$1" || docker ps -a -f "name=^$1$" --format '{{.Status}}')
+      if is_healthy "$1" "$status"; then
+        return
+      fi
+      if [[ $status = 'Restarting (137)'* ]]; then
+        status+='. Probably out of memory.'
+      fi
+      echo "container $1 is not up: ${status:-missing}"
+    }
+    is_healthy() {
+      local restarts policy
+      read -r restarts policy < <(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)
+      case $2 in
+        *Paused* | *unhealthy*) false ;;
+        Up*second*) [ "$restarts" = 0 ] ;;
+        Up*) true ;;
+        'Exited (0)'*) has_word 'no on-failure' "$policy" ;;
+        *) false ;;
+      esac
+    }
+    run_tool() {
+      local option=--bootstrap-server words=1
+      case ${1-} in
+        kafka-run-class) option='' ;;
+        kafka-*s | kafka-*-quorum | kafka-console-consumer | kafka-leader-election) ;;
+        kafka-console-producer) option=${PRODUCER_OPTION-$option} ;;
+        kafka-cluster) words=2 ;;
+        *) option='' ;;
+      esac
+      if [ "$option" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
+        set -- "${@:1:words}" $option $BOOTSTRAP "${@:words + 1}"
+      fi
+      tool "$@"
+    }
 runcmd:
-- kafka-node units
+- systemctl enable kafka-node
+- systemctl try-restart containerd docker
+- systemctl start kafka-node

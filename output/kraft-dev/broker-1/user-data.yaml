@@ -1,7 +1,8 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of kraft-dev, kafka-1.example.com, launch 2c772d9a
+# In the EC2 console, paste user-data.gz.base64 instead of this file, and select "User data has already been base64 encoded".
+# Not for Auto Scaling groups: a replacement would start without data. See README.md.
 # Troubleshooting: sudo kafka-node status
-# Not for Auto Scaling: a new node has no data. Render with identity: volume and route53: {}.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -29,6 +30,7 @@ write_files:
           KAFKA_SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR: 1
           KAFKA_SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR: 1
           KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS: 0
+          KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1
           KAFKA_NUM_PARTITIONS: 3
           KAFKA_OFFSETS_RETENTION_MINUTES: 43200
           KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
@@ -75,48 +77,869 @@ write_files:
         restart: unless-stopped
 - path: /etc/kafka-node/node.env
   content: |
-    DEVICE='/dev/sdf'
-    VOLUME_UUID='5b31f644-d319-8a33-91fc-8edcdb9885c5'
-    MOUNT='/data'
-    FSTAB_OPTIONS='defaults,noatime,nofail'
-    OWNER='1000:1000'
-    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
-    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
-    DIRECTORY='cp-all-in-one-community'
     CLUSTER='kraft-dev'
     BROKER_ID='1'
     BOOTSTRAP='localhost:29092'
     STEPS='packages disk mount directories secrets start verify services checkout'
     OPTIONAL_STEPS='checkout'
+    DEVICE='/dev/sdf'
+    VOLUME_UUID='5b31f644-d319-8a33-91fc-8edcdb9885c5'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='1000:1000'
     DATA_DIRECTORIES='kafka-data'
     SECRETS='KAFKA_UI_PASSWORD'
     COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
     COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
     BROKER_SERVICES='broker'
+    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
+    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
+    DIRECTORY='cp-all-in-one-community'
     NAME='kafka-1.example.com'
+- path: /etc/systemd/system/kafka-node.service
+  content: |
+    [Unit]
+    After=docker.service
+    Wants=kafka-node-boot.service
+    [Service]
+    RemainAfterExit=yes
+    ExecStop=-/usr/sbin/kafka-node stop_containers
+    TimeoutStopSec=10min
+    [Install]
+    WantedBy=multi-user.target
+- path: /etc/systemd/system/kafka-node-boot.service
+  content: |
+    [Unit]
+    After=kafka-node.service
+    PartOf=kafka-node.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node service
+    RemainAfterExit=yes
+    Restart=on-failure
+    StandardOutput=journal+console
+    EnvironmentFile=-/etc/environment
+- path: /etc/systemd/system/docker.service.d/kafka-node.conf
+  content: |
+    [Unit]
+    RequiresMountsFor=/data
+    [Service]
+    ExecStartPre=/usr/sbin/kafka-node check_volume
+- path: /etc/docker/daemon.json
+  content: |
+    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
     #!/bin/bash
+    # Runs the STEPS of node.env at boot.
     set -euo pipefail
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
+
+    # The steps `disk`, `mount`, `directories` and `checkout` run these commands after their checks.
     make_file_system() {
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
     }
+
     add_to_fstab() {
       local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
       grep -qxF "$line" /etc/fstab || replace_fstab "$line"
     }
+
     set_owner() {
       chown -R "$OWNER" "$1"
     }
+
     check_out_commit() {
       timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
     }
+
+    # Formats the data volume if it is unused.
+    step_disk() {
+      local disk
+      disk=$(find_by_uuid)
+      if [ -z "$disk" ]; then
+        check_disks_readable
+        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
+        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+        refuse_group
+        format_disk "$disk"
+      elif was_mkfs_interrupted "$disk"; then
+        format_disk "$disk"
+      fi
+      rm -f "$MKFS_MARKER"
+      sync
+    }
+
+    # An unused EBS sector is all zeros, or random if encrypted.
+    is_unused() {
+      local count
+      count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable. Repair or detach it."
+      [ "$count" = 0 ]
+    }
+
+    # od prints each sector as one line of 8-byte words. Random sectors have no word of zeros, and no 8 words of ASCII in a row.
+    list_used_sectors() {
+      local all_zeros='^[ 0]*$' zero_word=' 0{16}' ascii_word=' ([0-7].){8}'
+      od -An -v -tx8 -w512 | sed -En "/$all_zeros/d; /$zero_word|($ascii_word){8}/p"
+    }
+
+    format_disk() {
+      start_mkfs "$1"
+      # Random bytes can look like a signature.
+      wipefs -a "$1"
+      make_file_system "$1"
+      udevadm trigger --settle --name-match="$1"
+    }
+
+    # Mounts the data volume.
+    step_mount() {
+      check_file_system
+      mountpoint -q "$MOUNT" || lock_mount_point
+      add_to_fstab
+      mountpoint -q "$MOUNT" || mount "$MOUNT"
+      is_volume_mounted || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # replace_fstab LINE: replaces the entry for the mount point in one rename, and keeps the original file.
+    replace_fstab() {
+      [ -e /etc/fstab.orig ] || cp /etc/fstab /etc/fstab.orig
+      awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > /etc/fstab.new
+      echo "$1" >> /etc/fstab.new
+      sync
+      mv /etc/fstab.new /etc/fstab
+      systemctl daemon-reload
+    }
+
+    # Creates the data directories.
+    step_directories() {
+      local name
+      for name in $DATA_DIRECTORIES; do
+        mkdir -p "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || set_owner "$MOUNT/$name"
+      done
+    }
+
+    # Starts the broker, unless that could lose records.
+    step_start() {
+      has_free_space || fail "$FULL_MESSAGE"
+      start_docker
+      repair_time_indexes
+      refuse_blank_broker_in_group
+      compose_up $BROKER_SERVICES
+    }
+
+    # Checks out cp-all-in-one and installs our compose file.
+    step_checkout() {
+      local repo=/opt/kafka-node
+      if [ ! -e $repo ]; then
+        rm -rf $repo.new
+        git init -q $repo.new
+        cd $repo.new || exit
+        check_out_commit || back_off || fail "git fetch failed. Check the outbound internet access."
+        sync
+        mv $repo.new $repo
+      fi
+      cd "$repo/$DIRECTORY" || exit
+      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
+      # Compose then uses the original here too, with the same project and variables.
+      if [ ! "$COMPOSE_FILE" -ef docker-compose.yml ]; then
+        write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+      fi
+    }
+
     main "$@"
 - path: /etc/kafka-node/support.sh
-  encoding: gz+b64
-  content: H4sIAAAAAAACA507a1fbSLLf9Ss6Wk1skciynYQAiTPDJM4d7hDIAbJ77gHiIywZNMiSRpJ5DPH+9luP7lZLNsnsfkiwWv2oqq53lcoqKKrJ/HpWdl3xYN1kyWIeTcqoiINE2M7AFu/gz6ffPx5PPu0e/T4+ssW3b6IqFpFV3qdTa2kZ70Z+VE3962B2HXhpFkb+LCvmQVXF6aV1G5R0zCROq6goFnkVhXRkkk3hKD7R4j8jp7sKiIsHF1G1KFLrsohy4f1Z3sEbnmK3oXz6VJzCWLeIgnByFd0xMoPhphi4thiJ/kCcA/TqNYGShcLbTYVX3Q2E9wesGNrCO4C/L2xejpgLLxQd0YG1szgNJxf3k8UiNlEJ4/K6tOh/QOQiuY5h26nww+jGTxdJAvuLL1/2Poxs5+Gfh/tfPo0n+AgUS6MlHJgJmBlPI0L4VDg/A7RDcY5P0V1cWfFMdLtO93YqvFvx9u1bAI0OAwq9A+TcN6K6ilJrFsRAuDK6iQoFlLgKbiJ4G5fiosiuo6JTEiQ98SGqgukVLhTTLL8XQRoCrS+yrNoRTjcpAQvAO83Ewe6n8fPj8dHe7r7gY4Eod0FxWbo2EMSKpleZBsigURrMoxaNEBEkfxKnsHkEqx4+jP+5937sl6F/dxMubYmJvHTYHfiJloo4lfS8mUcb6eCNCDPcjm6cqUcnSkhsunG9/z9oKZD6XB5gAG0bp4VwIfJRDAAXY2NCBQ8XcehNqwIu9UKzCBIeLnzQH76ExytAER9fDGv2OesDC30T00WFj77wZuJF84CyTazvor4GZYY+KXkykPNnaymG72o2bMo6H1ffs7xiiRLLWyY6sOa0720H3ux8A0VgehVNryd02xO8y+AiaV9zyWCjkGih0AflzFHC2xPDV9vPh/2h28CUGUld7xPaZdQQakIWiTvYlAJjOzhL3rghYL7vmZfO8uHwSaVYpAr+njiK8iAuBMLBchFXPVtzhFQaZTDPk8Y9ldG0ygqQLXi8ln8sOUiaAJ6B+sLzLqOq/GtFq/E6mNlVO/mAmOtaYSji2Yju4qIcDTZ/ByFdpNXo1WAoyiqoFuUIlYex1eqK8jrOcWsJnCc2X7ruI6vxBmgeXsHL/vam2BpsD0ERlNGfoi/qXXwBIMA25r6ggVxmyvUw2A5NtSUOg8cwYFLH5UTy6RynS5tBv/MMTAlYAdT8h18OTmqdj0pnju+AkfHm9Qx3lSuU2j3X3DyLE5CK+7KK5nQYMJ7aUJ9kyBGe+kSAoK172eA11K64ueDNRVAJXgJ6uRQ4JwqR+VDtMr8tkbOuGfUJ4cvoX4fAnl6uj7ROhYf8BIIFFsxEl8yGZHU+a5qloKHSkkApRZaS1i/gTJK6nviUkZGI5gDD9ArMdyGexTV2yvwvraMvByO/WKSGxbeOT3ZPxscjB975gGReWojNBOCPkwneqakdoiS4H73osyfBRJlWoDthK4/5r0T3RPD+AOLciu6iqdh+J+gAODuNih7JGd4SLfFSsa0Mx1x4xUw4DJQVJWVk8aRtpG5VBLnooE0Vg444GR99sghOAftOCHjiY9iFTrsIptdeNps1tCiSo8YjiUBPOvRs8ShIBv0Qb8XLrb74mSeLDbDoO/wb5Zt5HQ+YwAFEoipbgOJpHGzaIqJqlk6ZnjXtyirLRX0fHs57nGiKGOb6muC4wcpeLZpqUqFaVL9NnQjPSsL7NeOq5ahpaArq+uOT8edjInlPtD1J/K8XpTd4z6AT8igNwatE9w9W2yyD6nw1KrlAnj5AXZLlVZyl5FHyQri+C1Dn12177/Aq1kDyNEILRHVymxUh7EDwSs+QAHhA0HAXSUYYVAM46Y1Y8n5aDmo/toNjHdoUCePDdJ6rIG4f/nD4+WTv8GB3f0JgeEsGxLiGxi0EVTRiDSPA+waqo/SP6tPYe3rCfhi+a3lHyDVI8HfqNRIM1uwdTICpDsD3v49QBfYlPYbvng7Q34nUfsBwl7a5o8S43rB2vAhCEB32pIDhzT1g1xKw6JT+15o/doTvd1zJHMYlD0wmiEbqjeGp0gtwculM2wAHzgL3GdnJGUjlrKeZkpjEZbWW7R9jbqI00VlRn1mx5Y3i4I7Tfdue55qeSHSXZ8Bovx1+GoMqRh3+Yfzr3u7B5OPR4cHJ+OADmlWKuIJpFYNe338/2d3fH71H9AhePs2kpLMBZHg6ROcdsJZIoaj9YlusLOGV4kR6fQpWF6mE1hUWO0Nhb4hzDq+q4r6h8snfj1AvHo/fHx58OBbPYCkoQVa9wNi/7AzR9QdK1XPe6pWu6TGxwn2hqAGmLQXPic6jjV6AVFTxPMrA0R68EhdBeYWuuE0K8cVbqcerae47DwN/x/eXKLMY9jU8ZUZ3ms3nEBexdr7PI6KIeNqcOAfTyjQRzhhdD4g0TSMMcsQB2G1cXYlyEWZgZcEaVwEGhuFcvO73SU9b06CMBIDlLYF/SN+7Qmt98eYNxsocJrYsLL0DM+CSMZiQFqchVGgweJXdTvgBqT1EzQGvqyxLXFKh+EvfA74CxPMMgIGAhRwkdshQDnF/6U9ERalGApCHq0UVZrcpDN0G1fRKrnGZZrDnhiuAHxKlr3kwKgPMKOgXyv16Igz6s1BOiDINhWIvyuAS+NcwXkiZbwjTN4nwqef9UWbp+TeJ0zdClkKQXq/3zXkgMfV94X9bshQQx2++lOqOISEV3GEdL2+h7JjahvhrC3UJWlxnQNbWluZ2q9Y+DbED5S1RG9ia/kAOfYvfN/VW6zbkEccwmoO+ZPEKZFT/HIMb5L42tfBA88bozNsr8lpZ2EgySdGjQyZavhC5hlIcg/J6wnmGUro0QGsljq/68mie4QV57N3ATNDP4MOSr1Gig+YhgaNCOL8eHp4cnxztfm7LJilg8xxWNXFYWvAPNI1UqMAwTteAyV0qW+KNU9HxvXdifHR0eOSHb0Tp9zbOujFo/C7Gu+fArr0N/2zg5xi3l6hzvVRnPpTKhuNsqQzhp1aHD78eHf4+PprsfdjhaEOrRwqBQHTDqIDwOU/iaaBCnOAWXNmPnbMKc03+Z2C1GG0XGDp8mSTPnllyRQnHlPCr6jqvniPaz4X93AZjCG4AONb6bbm4AIp2nc3nYtNtTJyJrvNSPPm38PdBy0bFjiCkfVeA14lKFw5D51ngTLXtW6HOd0USXF6CdwDTlhYYHZbarlzsirzASE0+AlmyGfyHCs8WuUJMJqcgYksIBpu2kBurLeTjo1sERSSIml5NTeBozFSAGMTT7/EhT/gB65ERXNIOBqtV1f2o04H7+HMRFxEo4Snwl7TzFel/ikzh90BbeVzjVagKnAdwosDMnezugR/l8WpBKsSLhQMTZbZuKdh8degdOMP4/vPuyW8QU+MfW/zv7j93J+QM2I7+bRPUHVwswScXFE+ZsFfQUiwQUselJx0GicyyhR2r5tY+tZn7wEiAnUvBJ5HOY8/WMfafi6xYzL9zG/OoCsKgCjye+YNrCaNyWsQXEUxTFw/80ArUBIpUx3IOPorRSNjM6jY47Wl2C0LidOEFpi/AS1dzPmZJkt3iLLhAnOYZ096BS9EHa/0gmdNG3VvACoBNukMSf/D/AsGI2GIJGsRCrWOXvrHC0UpC+EaGVviojMx53W4985kYAAR98Il4jTHPx9hGKiYM8CUdwzjkK4nKPANjCqAh7dnOYCnAuF5mbkoq5skCBK8c+Yuy8GncT+ILnyf70yT25AxkI+ahW3Ez782Du8k8QLNEuZ7+y61XrzeNCoJiuSjFzBtF/reilp8n8rdQLoi0EFKG6nBSnY7AYuCg2GmuN4Agr0KX7f3hp8+Hx+PJ3qfd/wHRQH1MHqUKvi21AN0S3G5HYulJGOz6NDkVQmKeKnM2ciLRsKUT1Om/7v4+hngMdWoLQ29mAPlxb1+Kb73tZMF+Ue3XzjnuUjssckwqe16OXD+PyxI1pgeCFEcVD5K/ZeK8tHB8Es/BgWIdWR/G6Rh2duhnEWli/lLzDQVGtFQiBATKwRlHhDoPD71jjLN6Y5y1XHZUkNiQT4qGe6yfpMpYr2ZUnk+elJeospBwdP1fnYFDqS/YSWdImJfnQQELjLC3hxOkpsYE2oOOZz0jVaydsSgxw2TebXUawsfpGz2HGeO2iKsIqDxfVDpRLjNsAL0X64sh6QAlRuHooJmG+8VMwbX9beUxE3lq8QJ1zg+epCslQnFxjsyhEODwuUFr+UZSmlxONGPDvtJPChZAsO2AEs6tQRaKOeJLvvEMr15mC8lRXWtUaBM+cJIXGbjb5eM2RskBLvr+URK65sYGu+RxSEE8/KUYvpsTi/4R3ASuUXLycaXvwCwKwf2boCDtSJbMRytmA8PMVApVprV4XJFeZhvkhTBEHBNcxySxsLtdyzzQn5MjHoyP+C0iWvvFdY7ADNoIOcZC30nolVfxnGy3UdCUzNBMvktgMQaaFVE0KfNgalh95+OX/f3Jp/HxMepWdf8Q0cC0a61aYGMznAvyCushitHya1RWANwsvlyAO+cFmsVaC6VQSNbkP6G4hHAN68y9uxkwBlbo2Pei9LjcPViEMItX9OLMra+hzkEZJkRCCErmT1CucG+RVQ/dz4QK36eLAizZcFYCP1yWBAkC4IF5FHdqFJBZg8QK1GbGQeMGa42D9bkakTWLvr8GQWOl9mQdVNN5/jhdJcXuF/OJ3jSezRYQZpbq8B8QgznE2IH44x7dPQDVA0cPBKIaPci7AP/heTAP/spSiCMWdz0sJ03iGcRPIJBxgip11F9qFLV5AgbEyka7oor/jbhYpJjeNUwBFxYVY6wrdLZ3QOvj1tIAoYzMlICKAnoGsAeweykcLkP3xEeQKkwqmiVrs54O8rdIF+QrSnBqUaO65VWWQJyZAYQgAKBPemK3koV8s8YvwTCOti1uzSCMdMmYOGFdo4aaocpZa9bCVbKubfZhqC4RjYpxC+QUcgysarqyqKrqzhTa46qJqoh+E9j3kBhkBke7Wb7Fapjt0LY2p99UksDcyYAD001/RUVWjjpfT0X/fMPpCHymPM+oI/oPg01wWYJyGsdqDNMCr8977sMWRJeqb+QGW0e2hHeLhdk6tWD7jj4Ckwu+o3f/1nXqbXEzP6euiZrAHJvpLh32B27jPILfoBvpcR5cR2bZkkcXwFVBOAfdGV9eAoOQPFXsZQOjeXNM84xk0YCkhLS89EpaldDHSq5wDe0SpRWE4aTKJjOA+uI76+hNXcJcMTb1FQepZHFZq1cTdAG1J76kvB1V6peUGgHTxDDIfCz4bFRVorFeBlThxCx4+vV4ewrnYW74yJEGv+MMxZMRj3bM5e/MDdLoVqWGsJFq5R3JxvymNWw8GhFSGETzLAXnO8mCsFZrBXFz3OhDwNslv4VCN3RcPuye7E4+7B2N358cHu2NuQ7RriL7MoZh3xHcdcw1/LTY+emyNUNW0Q//dYCNVkRD4KwJuJ8Y+TY3kz4IQVti4FC1IZWVKF7VM/KZi3kA191//dpSzrQsPJmYHY/fH41PGCFZTRP2Vzp81LN1LQt7p/giVIRIjTieeCvYewNC+6As0yjxC7CA2dwne0C3pg4mXCj3pUZWi4Eqb4EnsruPeZpOR3v/8GhmjqK7ShLgwQz6fvI3lj7VO3EGwIvBgL1KJIo1NIu5HDPLZ1yJShStuFcqmKUKr4nbmK2QRT60kTWNR7Pyp24U9ZKuTP4Nl9DMMZgxpsp+HI+P0D4dqwMg3o9n9zKSrop7sd1Hr1R67LBQH2TmTB5JcvTA0rJi076vXOHKrJjed13sLqtLGCXqzNNPP4kNrDGBeyrMxJ0EBC7HzE7XgsA1g5YklMzW4Onk4HgCW4I1m5dmZpEu/ofh6vfoCndHRyFLyTiJfW0yDwyW2xQxmq/CHYPjW1vbKgmioUgrcNMoMmSU4EyqXcl5XCRHnzMPUkzXqXGsHZOBVyR4NrIZDNF1Hnivf/wDrPRZ2lnC1UkO5hdSTCWB1A6NRhhwDRJmEIKgnqSTGRomjpfq3Ih0THQBsnkxBuFVLd58/10V3aIm01vnQTRtasHile3g19S3xOtAFeNc0JDZyAen2uzZqXMaDr6vgyHZ6oGDZK/QiY/TmCx5PToN6wfdpMpyBodTTAFLjHRTjQRuOANrd6W6n2xtE+st6Rdy0RS5Dh98R9my/7P1ia3kimhm7Xr38wSVfautZHWSokY7CYcB/JotFa3ap6PuFj1uzzU3GjW3ZV1q6kjlY+DVYsaiJ8ZpAvEAtWRJT56rd5iLwTFg33AxxforhX1RElWR9It80ICYLAe6Hp/srj+EgiUmPTINFvXaSRo5RTXsAldUYrMP5HzbZbzB25MxxppyoPsG+5V/xnz5cEu3Jxv9TWp7SsaAUKi9qPHBsB7i9739/VWVVsfsa11I2arRX2OiIA7lBwh6qbCSA3oJSArYy85qx5tUf/UehpwYOSYAiLWISjOpZ+ZxM8dQ04AWys7ueRSUmPqgqLZu5hPvRqKm3yqxGpaW2tmkGeLGtx8tWE9cI2+pL1klZR+jtYV0vSyy21lpuPdN3PJpZDj/LvDS1iujdR0vAVPMXoIFj3pZGf8VGat8Mey77iftGUl2t2vi6vPJb/PCemBpyU05aT0THlaZpKWyuQY/rPu5sQtJ9m9PRd/blk0hNTMYWjaJQeONtrd0q0+df9T5Pp6yiZB+ly4j3s11VbayvsK2PfnbmVO0TabxUb0yysiv2p21WUouj1CS0nCuyWVupFmlY0SJTHJEh9pXEE91ovI2ACW+bAvPf24zZ8L8OoRPMcFpooK1Y4WKrQs6DIOu6lAgH2Mcj89+2Nyw0RhuSvrK/awTbx95H3uxV/UiJpM9Ugyy7qA4Sb/gyvK6+sgj1dza9NW6q3VWg8JmiSWArXTa2yj6tHhkPQ3NOgERi4OIuhep6aQkENFK7VUifot8RD62ctUocLLkxFGzrUMfJQfwewPDCWcfAtdx8z3vTrU4S/vcMqmnj3NolrG0dlLpKBmlUSG4bq6SJ9oNR7S5UNZqBhhSc2+SVhG8GQ3p440dKWBj1W6GcEjYVecXK3x6u1afoiQm/VS04nHwrMppkEcMhEpoYetl9/TrzvmGu9M9Dby/4Ed3R7g/d3sbrm+fDewd8WBTXyX8ss+G9nNhc98kPr60lz420eRBiQq+DMVzV9FPIvLCXnt0B7tyfPupvbqeFz6c2Yv8zEaV9Fyc2WUUlfh06jwMsaXruVie0zgihy8eqKOyXOIgQsCT8dc5dV4ZIHAaTuN/erozTasi2Tk/9/1LLNGfnp3Z5/7Z2VP/sqOpbbA2QyjjwjUtQRl4EO/3vxyD3RYIuOL+HewBlJO0nn0Y7nhX4KpUV/cwiLbrCmyhNm31Ff64pEeSrR4STNVjA/22imBlHy+rVPDKO1/PMDPUMewi9dL/kYHhDxJSOBdYIjT6ymDOsK++BVNMuTb2tVQcYriFjU8Ymg6h1eBV3clV+l8Vf7Iipi8RxJlq4/XzjoxPqGNQ+GvSnZRIWZ+7bLbpaj8a4zDlCt1HmIasHb1V11OubmZHTKD0ZbazEDTnKgPEiWI/jOYbVXa3Plu/56ap6zS7Te3HIv922sQ203ur2EnMeRVxgixcaxViwSVRykZpEJDspz2xNwPiBtjoVVal4L5DjHE4/4vcBKNZcb3DzYstW3M28C1QZL7j98SHTKWA6FVWCJkT5toIfU/g15+w1QG6qZG5Q6PZmP03Ek3m1Zv9TopnhnaTXdf0GqpmRCCLPOuM6hxFdAk8HxVR+FxcLLCIGZUmCMjbupNNt0W1Gi3Wtx3WrLHSUSeZY2lyqCLWOu91wNHKdl+7NSpHiTisnf+TwOrMumhXfQrV4nyzgBOGgH5pyeBUPYsJhaiXEA/DKQGuLG9eovrEhl+P1uLg0naNpgvsulYbxKnVQVU36Pc28M/rIf/dhr8udno63Zg+jJQLXNnxKR996vM0xJ0ajeFNltzAtVUZ6HY5FTU8cFZ6CcYIr5O4jCqZ6RQpYHRHN0Wx9ZXHolTfu1AO3/DROG/V9OcaLTPAMFx30v06i3K51F9VSHsjZGjEp6x+oovic6o+nwFydI4i7WV3By9eux2kSePTnGejTk98BrsQXCT3mP5EYziP5llx3+vUzdK19mE2QjItcrSPvM2OJ5udljKbKyFueJYESynyDJj+XjNMa5zYZn0bk8TmPUrQcilg5DfgoPekdNXLz7RJ7wAou7bVyZVcNkT+2vgcIOMjW20sUgkyqABWPXDtX/KNMgLcQxg8JQ+UYZW1TTnF5Rw0PHTGdzFKc7cPpHaNfvU0E1nqoQkE0UOwGFnVjq8PlHymPgUwyMefz4zW9GLiCfiJVfOjBfnd3iL1pqDQQTrkBiBTcA6/3UDTLX+qZk81AFiDqET0FxRBoV9wi7AXJXAzsKFbb6eWqKSYPtN5+Hx0+OHLe3C6+Mspz+E3S2NxskDd6kp0hpIyDaiJOtJG8Atb9vei7+JsiNG/QZC6NYW+/ZWB/o5y2Pebggr0u+p7RxfGEAhs0/A4IB/sEBhL0Cd8ULMRGWbQe2wCXcqMR9bseliksSy36S9MPswh2HzJvFhWIX5MjilR9npC+dfIkPakmyDevhWd8eHHjnX6BXY9t3ZnQKmRbD2Rk6x/BWlVjlqfDOq3p8f849w6ivA7GdoCuRW/HbPGd9EUP1YYedRkWl7E5oel7W9NrBPuCcEVx9F0NOjPgeFO9xjPc4IkCn+9H80XSRV7IGJFr0LDUlmAxX9PjwZGjxBllXoW9u8fzta9qYnCBICJo/UEkAvW0U4qnlEt3xbslIZBER5yQkv658+kfFjj9CYusnQOlvEjlh89QjuqR/8bMjW5oReafIR+6Qq9jti3LT+hOi0/ZsWI2uXWEeVzEa2ni9ne9reAlk3LXFDvUXyp4XqwE4iQPNSxWYHhK2pVCF8hMPLCAl5RDEvaEKPaizjH58H2Vm+w1ev3Bv5wE8fDaBYA33nSuHs5SGaJweWDfQEasrlmuOUPX+EqTG7Cq+Hr5fnyv+dSTOD/Z1L7t1nQ/DDob8mr0Zm6XmAV4wbJbXBf/pBpgSYrPePGmat95VVx76kQoG6Ia01a+ea57q/9f7SLPpQfRwAA
+  content: |
+    start_mkfs() {
+      volume_serial "$1" > "$MKFS_MARKER" || true
+      sync
+    }
+    MKFS_MARKER=/etc/kafka-node/formatting
+    was_mkfs_interrupted() {
+      local serial
+      serial=$(volume_serial "$1") || return
+      grep -qsx "$serial" "$MKFS_MARKER" && [ "$(read_hex "$1" 126 1)" = 01 ]
+    }
+    read_hex() {
+      od -An -tx1 -j "$2" -N "$3" "$1" | tr -d ' '
+    }
+    find_by_uuid() {
+      local disks
+      disks=$(blkid -c /dev/null -t UUID="${VOLUME_UUID-none}" -o device) || [ $? = 2 ] || exit
+      if (($(wc -w <<< "$disks") > 1)); then
+        fail "several disks have this broker's UUID. Detach the copy and reboot: $(lsblk -dno NAME,SERIAL $disks | xargs)"
+      fi
+      echo "$disks"
+    }
+    find_by_name() {
+      local disk
+      if readlink -e "${DEVICE/sd/xvd}"; then
+        return
+      fi
+      for disk in /dev/nvme*n1; do
+        if [ "$(device_name "$disk")" = "${DEVICE#/dev/}" ]; then
+          echo "$disk"
+          return
+        fi
+      done
+      return 1
+    }
+    device_name() {
+      nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 ' | cut -d / -f 3
+    }
+    device_names() {
+      local disk
+      for disk in /dev/nvme*n1; do
+        device_name "$disk"
+      done
+      ls /dev/xvd?
+    } 2> /dev/null
+    volume_serial() {
+      lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'
+    }
+    check_disks_readable() {
+      local disks disk uuid
+      disks=$(lsblk -dnpo NAME -I 259,202)
+      for disk in $disks; do
+        if ! uuid=$(read_hex "$disk" 32 16) || [ "$uuid" = "${VOLUME_UUID//-/}" ]; then
+          fail "$disk is unreadable. Repair or detach it."
+        fi
+      done
+    }
+    read_samples() {
+      local sectors blocks block
+      sectors=$(blockdev --getsz "$1") || return
+      blocks=$((sectors / 32))
+      dd if="$1" bs=16K count=512 status=none || return
+      dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
+      for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
+        dd if="$1" bs=16K skip="$block" count=1 status=none || return
+      done
+    }
+    is_volume_mounted() {
+      mountpoint -q "$MOUNT" && [ "$(findmnt -no UUID "$MOUNT")" = "${VOLUME_UUID-none}" ]
+    }
+    check_file_system() {
+      if findmnt "$MOUNT" > /dev/null && ! ls "$MOUNT" > /dev/null; then
+        fail "the file system at $MOUNT has failed. Reboot the instance."
+      fi
+    }
+    lock_mount_point() {
+      mkdir -p "$MOUNT"
+      [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them elsewhere."
+      chattr +i "$MOUNT" || true
+    }
+    RUN=/run/kafka-node
+    STATES=$RUN/steps
+    boot_until_done() {
+      local delay=30
+      sync
+      systemctl --no-block start kafka-room
+      exec 9> $RUN/runner.lock
+      if flock -n 9; then
+        rm -rf $STATES
+      else
+        flock 9
+      fi
+      trap 'exit 1' TERM
+      until run_steps; do
+        rm $RUN/back-off 2> /dev/null || delay=30
+        sleep $delay
+        delay=$((delay < 480 ? delay * 2 : delay))
+      done
+    }
+    boot_once() {
+      systemctl stop kafka-node-boot
+      exec 9> $RUN/runner.lock
+      flock 9
+      systemctl start kafka-node kafka-node-boot
+      rm -rf $STATES
+      run_steps
+    }
+    run_steps() {
+      local step status=0
+      mkdir -p $STATES
+      for step in $STEPS; do
+        . /etc/kafka-node/node.env
+        if is_pending "$step" && ! run_step "$step"; then
+          status=1
+          is_optional "$step" || break
+        fi
+      done
+      return $status
+    }
+    is_pending() {
+      has_word "$STEPS" "$1" && ! { is_done start && is_done "$1"; }
+    }
+    is_done() {
+      grep -qsx 'done' "$STATES/$1"
+    }
+    is_optional() {
+      has_word "${OPTIONAL_STEPS-}" "$1"
+    }
+    run_step() {
+      local state=failed error file=$STATES/$1
+      if [ ! -e "$file" ]; then
+        echo running > "$file"
+      fi
+      if IN_RUNNER=yes "$0" "$1" 2>&1 | tee "$file.log"; then
+        echo 'done' > "$file"
+        return
+      fi
+      error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
+      if is_optional "$1"; then
+        state=optional
+      fi
+      echo "$state: $error" > "$file"
+      log "step $1 failed: $error"
+      return 1
+    }
+    list_steps() {
+      local step
+      for step in $STEPS; do
+        if [ -e "$STATES/$step" ]; then
+          echo "$step:$(< "$STATES/$step")"
+        fi
+      done
+    }
+    export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
+    log() {
+      echo "kafka-node: $*" >&2
+    }
+    fail() {
+      log "$@"
+      exit 1
+    }
+    has_word() {
+      [[ " $1 " = *" $2 "* ]]
+    }
+    has_command() {
+      type "$@" &> /dev/null
+    }
+    retry() {
+      local deadline=$((SECONDS + $1))
+      until "${@:2}"; do
+        ((SECONDS < deadline)) || return
+        sleep 3
+      done
+    }
+    back_off() {
+      touch $RUN/back-off
+      return 1
+    }
+    connect() {
+      "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
+    }
+    main() {
+      [ $EUID = 0 ] || fail "run this with sudo."
+      install -dm 700 $RUN
+      case ${1-} in
+        boot) boot_once ;;
+        service) boot_until_done ;;
+        stop) stop_node ;;
+        status) show_status "${2-}" ;;
+        tool) run_tool "${@:2}" ;;
+        compose | check_volume | stop_containers | stop_at_shutdown | watch_volume) "$@" ;;
+        *) call_step "$@" ;;
+      esac
+    }
+    call_step() {
+      if ! has_command "step_${1-}"; then
+        echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
+        exit 64
+      fi
+      if ! has_word 'start services' "$1"; then
+        exec 8> "$RUN/$1.lock"
+        flock 8
+      fi
+      echo "kafka-node: $1"
+      "step_$1" "${@:2}"
+    }
+    watch_volume() {
+      while sleep 3; do
+        "$0" room > /dev/null || true
+      done
+    }
+    ask_brokers() {
+      tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null
+    }
+    list_brokers() {
+      local ids
+      ids=$(echo "${1-$(ask_brokers)}" | sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
+      echo "$ids"
+      [[ " $ids " = *" ${BROKER_ID:-none} "* ]]
+    }
+    count_under_replicated() {
+      awk -F'\t' '
+        /Partition: / {
+          all++
+          replicas = split($5, ids, ",")
+          in_sync = split(substr($6, 6), ids, ",")
+          if ($4 !~ /Leader: [0-9]/) offline++
+          else if (in_sync < replicas) lagging++
+        }
+        END {
+          if (offline) print offline " of " all " partitions have no leader"
+          if (lagging) print lagging " of " all " partitions are under-replicated"
+        }'
+    }
+    topics() {
+      tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"
+    }
+    tool() {
+      local tty=''
+      require_docker
+      if [ -t 0 ] && [ -t 1 ]; then
+        tty=-t
+      fi
+      ${IN_CONTAINER-docker exec -i $tty broker} sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
+    }
+    is_docker_active() {
+      systemctl -q is-active docker
+    }
+    require_docker() {
+      is_docker_active || fail "Docker is not running. For the cause, run: journalctl -u docker"
+    }
+    check_quorum() {
+      tool timeout 50 kafka-metadata-quorum --bootstrap-server $BOOTSTRAP describe --replication 2> /dev/null | awk '
+        $NF == "Leader" { now = $(NF - 1) }
+        $NF == "Follower" && now - $(NF - 1) > 15000 { print "controller " $1 " is not in a quorum" }' |
+        sed "s/controller $BROKER_ID /this broker /; s/controller $((BROKER_ID + 10000)) /this controller /" ||
+        echo "the quorum did not respond in time"
+    }
+    start_docker() {
+      local name plugins=/usr/local/lib/docker/cli-plugins
+      sysctl -qw vm.max_map_count=1048576 || true
+      systemctl enable --now docker
+      if ! docker compose version; then
+        mkdir -p $plugins
+        name=$(timeout 5m docker create "$COMPOSE_IMAGE" none) || back_off
+        docker cp "$name:/docker-compose" $plugins
+        docker rm "$name"
+      fi
+    }
+    compose() {
+      require_docker
+      COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"
+    }
+    compose_up() {
+      timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@" || back_off
+    }
+    pull_images() {
+      compose_up --no-start --no-recreate "$@"
+    }
+    start_error() {
+      docker inspect -f '{{.State.Error}}' "$1" 2> /dev/null | grep .
+    }
+    is_running() {
+      is_docker_active && [ "$(docker ps -q -f "name=^$1$")" ]
+    }
+    once() {
+      local marker=$STATES/$1.once
+      if [ -z "${IN_RUNNER-}" ]; then
+        "${@:2}"
+      elif [ ! -e "$marker" ]; then
+        "${@:2}" && touch "$marker"
+      fi
+    }
+    write_immutable() {
+      chattr -f -i "$@" || true
+      cat > "$1"
+      chattr +i "$@" || true
+    }
+    stop_node() {
+      systemctl stop kafka-node
+      stop_containers
+      echo "Stopped until a reboot, or sudo kafka-node boot"
+    }
+    stop_at_shutdown() {
+      if [ "$(systemctl is-system-running)" = stopping ]; then
+        if is_docker_active; then
+          docker stop -t 120 broker || true
+        fi
+        stop_containers
+      fi
+    }
+    stop_containers() {
+      rm -f $RUN/full $RUN/stopped
+      is_docker_active || stop_broker_process "Docker is not running."
+      compose stop
+      rm -f $RUN/full $RUN/stopped
+      flush_volume
+    }
+    stop_broker_process() {
+      local pid
+      for pid in $(pgrep java); do
+        if has_kafka_data "/proc/$pid"; then
+          log "stopping broker: $1"
+          kill "$pid"
+          timeout 120 tail --pid="$pid" -f /dev/null
+          flush_volume
+        fi
+      done
+    }
+    flush_volume() {
+      if mountpoint -q "$MOUNT"; then
+        sync -f "$MOUNT"
+      fi
+    }
+    check_volume() {
+      pgrep containerd-shim || find_by_uuid
+      if is_volume_mounted; then
+        has_free_space || fail "$FULL_MESSAGE"
+        repair_time_indexes
+      fi
+    }
+    repair_time_indexes() {
+      local segments
+      if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
+        return
+      fi
+      segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data."
+      if [ -z "$segments" ] || is_kafka_data_in_use; then
+        return
+      fi
+      log "deleting the indexes of $(wc -l <<< "$segments") segments, which Kafka will rebuild."
+      xargs -d '\n' printf '%s.index\0' <<< "$segments" | xargs -0 rm -f
+      xargs -d '\n' printf '%s.timeindex\0' <<< "$segments" | xargs -0 rm -f
+    }
+    list_damaged_segments() {
+      local files
+      files=$(find "$MOUNT/kafka-data" -name '*.timeindex' -size +11c) || return
+      [ "$files" ] || return 0
+      xargs -d '\n' -n 100 -P 16 tail -qc 12 <<< "$files" > /dev/null || return
+      xargs -d '\n' tail -qc 12 <<< "$files" | od -An -v -tx4 -w12 | paste - <(echo "$files") |
+        sed -En 's/^( \w+)? 0{8} [^\t]*\t(.*)\.timeindex$/\2/p'
+    }
+    is_kafka_data_in_use() {
+      local process
+      for process in /proc/[0-9]*; do
+        if has_kafka_data "$process"; then
+          return
+        fi
+      done
+      return 1
+    }
+    has_kafka_data() {
+      [ "$1/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]
+    }
+    has_data() {
+      [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
+    }
+    instance_metadata() {
+      query_metadata "$1" || fail "the instance metadata service did not return $1."
+    }
+    query_metadata() {
+      local url=http://169.254.169.254/latest token
+      token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token) || return 1
+      curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1"
+    }
+    group_state() {
+      local state
+      state=$(query_metadata autoscaling/target-lifecycle-state) || [ $? = 22 ] || return
+      echo "${state#Detached}"
+    }
+    warn_of_group() {
+      if [ "$(group_state)" ]; then
+        echo "warning: this instance is in an Auto Scaling group, and a replacement would not get its data volume."
+      fi
+    }
+    refuse_group() {
+      local state zone
+      state=$(group_state) || fail "the instance metadata service did not respond, so this may be an empty replacement in an Auto Scaling group."
+      if [ "$state" ]; then
+        zone=$(instance_metadata placement/availability-zone)
+        fail "this broker has no data, and an Auto Scaling group would replace it without its volume. Attach its previous volume, if any." \
+          "For a group, use the user-data from: kafka-cloud-init render $CLUSTER -o group --set identity=volume --set 'route53={}'" \
+          "--set 'nodes.host=kafka-{id}.$CLUSTER.internal' --set 'nodes.zones=[$zone]' --set 'delivery=[launch-template]'"
+      fi
+    }
+    refuse_blank_broker_in_group() {
+      if ! has_data; then
+        pull_images broker
+        refuse_group
+      fi
+    }
+    step_packages() {
+      if has_command apt-get; then
+        dpkg --configure -a || true
+        if has_command chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+          return
+        fi
+        timeout 5m apt-get -qq update
+        apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || has_command chattr git mkfs.xfs nvme
+        has_command dockerd || apt-get -qy install docker.io
+        has_command docker || apt-get -qy install docker-cli
+      elif ! has_command chattr cmp dockerd git mkfs.xfs nvme; then
+        yum_install diffutils docker e2fsprogs git nvme-cli xfsprogs
+      fi
+    }
+    yum_install() {
+      yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"
+    }
+    step_secrets() {
+      local name file=$MOUNT/.kafka-node
+      umask 077
+      touch "$file"
+      for name in $SECRETS; do
+        grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
+      done
+      sync "$file"
+      has_word "$STEPS" metadata || write_env ''
+    }
+    write_env() {
+      local text file=${COMPOSE_FILE%/*}/.env
+      text=$(cat "$MOUNT/.kafka-node" && echo "$1")
+      if ! echo "$text" | cmp -s "$file"; then
+        umask 077
+        echo "$text" > "$file.new"
+        mv "$file.new" "$file"
+      fi
+    }
+    step_verify() {
+      retry 90 is_broker_up || fail "this broker did not respond in time. $(check_container broker)"
+    }
+    is_broker_up() {
+      require_docker
+      connect "${BOOTSTRAP%% *}" true docker exec broker && list_brokers
+    }
+    step_services() {
+      local names name output problems=''
+      require_kafka
+      if [ -z "${IN_RUNNER-}" ]; then
+        compose_up $BROKER_SERVICES
+      fi
+      names=$(compose config --services)
+      for name in $names; do
+        if has_word "$BROKER_SERVICES" "$name"; then
+          continue
+        fi
+        output=$(once "$name" start_companion "$name" 2>&1) || problems+=" $name (${output##*$'\n'})"
+        echo "$output"
+      done
+      [ -z "$problems" ] || fail "could not start$problems"
+    }
+    start_companion() {
+      pull_images "$1" || return
+      require_kafka
+      compose_up "$1"
+    }
+    require_kafka() {
+      local name
+      for name in $BROKER_SERVICES; do
+        is_running "$name" || fail "$name is not running. To start it, run: sudo kafka-node boot"
+      done
+    }
+    FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
+    STALL_MESSAGE="$MOUNT is stalled. Check the status of its EBS volume."
+    step_room() {
+      rm -f $RUN/stalled
+      if read -rt 60 < <(write_to_volume > /dev/null || true); (($? > 128)); then
+        touch $RUN/stalled
+        stop_for_volume "$STALL_MESSAGE" KILL $BROKER_SERVICES
+        return
+      fi
+      is_volume_mounted || return 0
+      has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
+      if has_free_space; then
+        rm -f $RUN/full
+        restart_stopped
+        restart_failed
+        return
+      fi
+      touch $RUN/full
+      if (($(measure avail "$MOUNT") >= 8)); then
+        stop_for_volume "$FULL_MESSAGE" TERM broker
+      else
+        stop_for_volume "$FULL_MESSAGE" KILL $BROKER_SERVICES
+      fi
+    }
+    write_to_volume() {
+      is_volume_mounted || return
+      xfs_growfs "$MOUNT"
+      if (($(measure pcent "$MOUNT") < 85)); then
+        fallocate -l $(($(measure size "$MOUNT") / 20))M "$MOUNT/reserve"
+      fi
+      touch "$MOUNT"
+      sync -d "$MOUNT"
+      if [ -e $RUN/full ]; then
+        flush_volume
+      fi
+    }
+    measure() {
+      df -m --output="$1" "$2" | tail -n 1 | tr -dc 0-9
+    }
+    has_free_space() {
+      local limit=98
+      if [ -e $RUN/full ]; then
+        limit=96
+      fi
+      (($(measure pcent "$MOUNT") <= limit))
+    }
+    stop_for_volume() {
+      local name
+      is_docker_active || stop_broker_process "$1"
+      for name in "${@:3}"; do
+        if is_running "$name"; then
+          log "stopping $name: $1"
+          echo "$name" >> $RUN/stopped
+          docker kill -s "$2" "$name" &
+        fi
+      done
+      wait
+    }
+    restart_stopped() {
+      local name
+      for name in $BROKER_SERVICES; do
+        if grep -qsx "$name" $RUN/stopped; then
+          log "starting $name: $MOUNT works again."
+          docker restart "$name"
+          sed -i "/$name/d" $RUN/stopped
+        fi
+      done
+    }
+    restart_failed() {
+      local name
+      if (($(measure avail /) < 64)); then
+        touch $RUN/root-full
+      elif [ -e $RUN/root-full ] && is_docker_active && systemctl -q is-active kafka-node; then
+        rm $RUN/root-full
+        for name in $(docker ps -a -q); do
+          if start_error "$name"; then
+            docker restart "$name" || true
+          fi
+        done
+      fi
+    }
+    show_status() {
+      local replies brokers is_up=true problems text
+      replies=$(ask_brokers) || true
+      brokers=$(list_brokers "$replies") || is_up=false
+      problems=$(find_problems $is_up "$replies" 2>&1) || true
+      text=$(print_status "$brokers" "$problems" 2>&1) || true
+      if [ "$1" = --json ]; then
+        print_json $is_up "$brokers" "$text"
+      else
+        echo "$text"
+      fi
+      [ -z "$problems" ]
+    }
+    print_json() {
+      local steps text
+      steps=$(list_steps | escape_json | sed -E 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/' | paste -sd ,)
+      text=$(echo "$3" | escape_json | sed 's/.*/"&"/' | paste -sd ,)
+      echo "{\"up\": $1, \"sees\": [${2// /, }], \"steps\": {$steps}, \"text\": [$text]}"
+    }
+    escape_json() {
+      sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g'
+    }
+    print_status() {
+      echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${1:-none}"
+      echo "${2:-healthy}"
+      warn_of_group
+      df -h / "$MOUNT"
+      list_steps
+      if is_docker_active; then
+        docker ps -a
+        docker logs -n 99 broker 2>&1 | grep -v $'^\tat ' | tail -n 9
+      fi
+      journalctl -b -t kafka-node -n 20
+    }
+    find_problems() {
+      local names name
+      [ ! -e $RUN/stalled ] || fail "$STALL_MESSAGE"
+      list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
+      check_usage /
+      check_file_system
+      if ! mountpoint -q "$MOUNT"; then
+        echo "$MOUNT is not mounted yet."
+        return
+      fi
+      has_free_space || echo "$FULL_MESSAGE"
+      check_usage "$MOUNT"
+      require_docker
+      check_host_name
+      names=$(compose config --services 2> /dev/null) || echo "services are unknown, because Compose rejects $COMPOSE_FILE."
+      for name in $names; do
+        check_container "$name"
+      done
+      has_free_space || return
+      check_kafka "$@" | sed -E '
+        s/^this ([a-z]*).*/&. If that lasts while the other nodes work: sudo docker restart \1/
+        t
+        s/$/. Do not restart or replace this node./'
+    }
+    check_kafka() {
+      if [ "$1" = false ]; then
+        echo "this broker did not respond in time"
+        return
+      fi
+      check_quorum
+      echo "$2" | sed -En 's/.*\(id: ([0-9]*) .*-> ERROR.*/broker \1 is registered, but does not respond/p'
+      topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown, because kafka-topics failed"
+    }
+    check_usage() {
+      if (($(measure pcent "$1") >= 90)); then
+        echo "$1 is $(measure pcent "$1")% used. Enlarge the volume."
+      fi
+    }
+    check_host_name() {
+      local address
+      read -r address _ < <(getent ahostsv4 "${NAME-localhost}") || true
+      case $address in
+        '' | 10.* | 172.* | 192.*)
+          [[ $(ip -o address) = *" $address/"* ]] || echo "$NAME resolves to ${address:-nothing}, not this instance."
+          ;;
+      esac
+    }
+    check_container() {
+      local status
+      status=$(start_error "$1" || docker ps -a -f "name=^$1$" --format '{{.Status}}')
+      if is_healthy "$1" "$status"; then
+        return
+      fi
+      if [[ $status = 'Restarting (137)'* ]]; then
+        status+='. Probably out of memory.'
+      fi
+      echo "container $1 is not up: ${status:-missing}"
+    }
+    is_healthy() {
+      local restarts policy
+      read -r restarts policy < <(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)
+      case $2 in
+        *Paused* | *unhealthy*) false ;;
+        Up*second*) [ "$restarts" = 0 ] ;;
+        Up*) true ;;
+        'Exited (0)'*) has_word 'no on-failure' "$policy" ;;
+        *) false ;;
+      esac
+    }
+    run_tool() {
+      local option=--bootstrap-server words=1
+      case ${1-} in
+        kafka-run-class) option='' ;;
+        kafka-*s | kafka-*-quorum | kafka-console-consumer | kafka-leader-election) ;;
+        kafka-console-producer) option=${PRODUCER_OPTION-$option} ;;
+        kafka-cluster) words=2 ;;
+        *) option='' ;;
+      esac
+      if [ "$option" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
+        set -- "${@:1:words}" $option $BOOTSTRAP "${@:words + 1}"
+      fi
+      tool "$@"
+    }
 runcmd:
-- kafka-node units
+- systemctl enable kafka-node
+- systemctl try-restart docker
+- systemctl start kafka-node

@@ -1,7 +1,8 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of kraft-prod, kafka-1.example.internal, launch 7ce68a32
+# In the EC2 console, paste user-data.gz.base64 instead of this file, and select "User data has already been base64 encoded".
+# Not for Auto Scaling groups: a replacement would start without data. See README.md.
 # Troubleshooting: sudo kafka-node status
-# Not for Auto Scaling: a new node has no data. Render with identity: volume and route53: {}.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -88,37 +89,991 @@ write_files:
         restart: unless-stopped
 - path: /etc/kafka-node/node.env
   content: |
+    CLUSTER='kraft-prod'
+    BROKER_ID='1'
+    BOOTSTRAP='localhost:29092'
+    STEPS='packages disk mount directories secrets start verify schemas services checkout'
+    OPTIONAL_STEPS='checkout'
     DEVICE='/dev/sdf'
     VOLUME_UUID='541c4f2f-5914-6642-bdde-fd2ad88e13a9'
     MOUNT='/data'
     FSTAB_OPTIONS='defaults,noatime,nofail'
     OWNER='1000:1000'
+    DATA_DIRECTORIES='controller-data kafka-data'
+    SECRETS='KAFKA_UI_PASSWORD'
+    COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
+    COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
+    BROKER_SERVICES='controller broker'
+    SCHEMAS='_schemas --replication-factor 3'
     REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
     COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
     DIRECTORY='cp-all-in-one-community'
+    NAME='kafka-1.example.internal'
+    PEERS='kafka-2.example.internal:29092,kafka-3.example.internal:29092'
+    PEER_VOTERS='kafka-2.example.internal:9093,kafka-3.example.internal:9093'
+    QUORUM='3'
+- path: /etc/systemd/system/kafka-node.service
+  content: |
+    [Unit]
+    After=docker.service
+    Wants=kafka-node-boot.service
+    [Service]
+    RemainAfterExit=yes
+    ExecStop=-/usr/sbin/kafka-node stop_containers
+    TimeoutStopSec=10min
+    [Install]
+    WantedBy=multi-user.target
+- path: /etc/systemd/system/kafka-node-boot.service
+  content: |
+    [Unit]
+    After=kafka-node.service
+    PartOf=kafka-node.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node service
+    RemainAfterExit=yes
+    Restart=on-failure
+    StandardOutput=journal+console
+    EnvironmentFile=-/etc/environment
+- path: /etc/systemd/system/docker.service.d/kafka-node.conf
+  content: |
+    [Unit]
+    RequiresMountsFor=/data
+    [Service]
+    ExecStartPre=/usr/sbin/kafka-node check_volume
+- path: /etc/docker/daemon.json
+  content: |
+    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
     #!/bin/bash
+    # Runs the STEPS of node.env at boot.
     set -euo pipefail
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
+
+    # The steps `disk`, `mount`, `directories` and `checkout` run these commands after their checks.
     make_file_system() {
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
     }
+
     add_to_fstab() {
       local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
       grep -qxF "$line" /etc/fstab || replace_fstab "$line"
     }
+
     set_owner() {
       chown -R "$OWNER" "$1"
     }
+
     check_out_commit() {
       timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
     }
+
+    # Formats the data volume if it is unused.
+    step_disk() {
+      local disk
+      disk=$(find_by_uuid)
+      if [ -z "$disk" ]; then
+        check_disks_readable
+        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
+        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+        format_disk "$disk"
+      elif was_mkfs_interrupted "$disk"; then
+        format_disk "$disk"
+      fi
+      rm -f "$MKFS_MARKER"
+      sync
+    }
+
+    # An unused EBS sector is all zeros, or random if encrypted.
+    is_unused() {
+      local count
+      count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable. Repair or detach it."
+      [ "$count" = 0 ]
+    }
+
+    # od prints each sector as one line of 8-byte words. Random sectors have no word of zeros, and no 8 words of ASCII in a row.
+    list_used_sectors() {
+      local all_zeros='^[ 0]*$' zero_word=' 0{16}' ascii_word=' ([0-7].){8}'
+      od -An -v -tx8 -w512 | sed -En "/$all_zeros/d; /$zero_word|($ascii_word){8}/p"
+    }
+
+    format_disk() {
+      start_mkfs "$1"
+      # Random bytes can look like a signature.
+      wipefs -a "$1"
+      make_file_system "$1"
+      udevadm trigger --settle --name-match="$1"
+    }
+
+    # Mounts the data volume.
+    step_mount() {
+      check_file_system
+      mountpoint -q "$MOUNT" || lock_mount_point
+      add_to_fstab
+      mountpoint -q "$MOUNT" || mount "$MOUNT"
+      is_volume_mounted || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # replace_fstab LINE: replaces the entry for the mount point in one rename, and keeps the original file.
+    replace_fstab() {
+      [ -e /etc/fstab.orig ] || cp /etc/fstab /etc/fstab.orig
+      awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > /etc/fstab.new
+      echo "$1" >> /etc/fstab.new
+      sync
+      mv /etc/fstab.new /etc/fstab
+      systemctl daemon-reload
+    }
+
+    # Creates the data directories.
+    step_directories() {
+      local name
+      for name in $DATA_DIRECTORIES; do
+        mkdir -p "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || set_owner "$MOUNT/$name"
+      done
+    }
+
+    # Starts the broker, unless that could lose records.
+    step_start() {
+      has_free_space || fail "$FULL_MESSAGE"
+      start_docker
+      repair_time_indexes
+      wait_if_blank
+      compose_up $BROKER_SERVICES
+    }
+
+    # Checks out cp-all-in-one and installs our compose file.
+    step_checkout() {
+      local repo=/opt/kafka-node
+      if [ ! -e $repo ]; then
+        rm -rf $repo.new
+        git init -q $repo.new
+        cd $repo.new || exit
+        check_out_commit || back_off || fail "git fetch failed. Check the outbound internet access."
+        sync
+        mv $repo.new $repo
+      fi
+      cd "$repo/$DIRECTORY" || exit
+      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
+      # Compose then uses the original here too, with the same project and variables.
+      if [ ! "$COMPOSE_FILE" -ef docker-compose.yml ]; then
+        write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+      fi
+    }
+
     main "$@"
 - path: /etc/kafka-node/support.sh
-  encoding: gz+b64
-  content: H4sIAAAAAAACA518e3fTSPLo//oUhdaD7BBZtgOBZDCzGTB3cwcINwm75x6S8VGsdqKNLXkkOY9J/Pvsv3p0Sy3ZwOyTSOru6qrqqup6dDsvwqwYz6+nebsDD85NOlvO1ThXWRzOwG31XXiDfz7+9v5k/PHg+LfRsQuPj1BkS+Xk98nEWTlW2zBQxSS4DqfXoZ+kkQqmaTYPiyJOLp3bMOdpxnFSqCxbLgoV8ZSzdIJTyYyO/Bm22uuIdGjiTBXLLHEuM7UA/4/8Dluki9vE8ulT+Irf2pkKo/GVuhNi+oNd6HdcGEKvD+eIvWlmVNII/IME/OKuD/6/ccTABf8T/t1xZThRDn4EHng4dhon0fjifrxcxjYpUZxf5w7/i4RczK5jBDuBIFI3QbKczRA+fPly+G7oth7+efThy8fRmF6RY4la4YQpYM94opjgr9D6BbEdwDm9qbu4cOIptNut9u0E/Ft4/fo1osaTIYfeIHGdn6G4UokzDWNkXK5uVGaQgqvwRmFrnMNFll6rzMsZky68U0U4uaKBMEkX9xAmEfL6Ik2LfWi1ZzlSgXQnKXw6+DjaPhkdHx58AJkWmXIXZpd5x0WGOGpylZYIWTxKwrlq8IgIIfbP4gSBK0B2vBv98/DtKMij4O4mWrmaEll0go7yxEMhTjQ/b+ZqK+n/DFFK4HjFhXs8o8bEpRWv4P+NhyKrz2UCG2nXmi3CBdGv0EdaDGBDCk0OceRPigwX9aIUEWI8Lni/N3iOr1dIIr3uDCrxOeuBh2+TZUGvAfhT2KlPkDeZ9V3SN5As2M9y7kzs/MVZweBNJYZ1XZfpqnXWS6xJEn1LwcMxX3v+XuhPz7dIBSZXanI95tUe01qGF7PmMueCNilJqRTlRAuRKPAPYfBib3vQG3RsSrWImeV9wlCGtlILscTc/q5WGLdFvWTFbQULAl8W3daPlsyUwzIx+HfhWC3COAPCQ/QiLrqukQhjNPJwvpjV1ilXkyLNULfw9Vr/ceQjEc3vyH3w/UtV5H+uWTXuQD3bBlKAhHU6ThRBPB3yWlzkw/7ub6iky6QYvugPAA14scyHZDwsUOsj8ut4QaA1cj7sPu90No/mFeB+tATPe3u78Kq/N4AW4vUH9KCCEgCigGAsuGSBOiKUm3FwW9zV1TT0N+NgWB3nYy2nc+qu9wx+XqRxUuAuQJb/6Mun08rmk9GZU1uSsn0zPcQObDa756U0T+MZasV9Xqg5TUaCpwFWM1l6RLM+gVm+sbEma2RdCTgIcAgLkCFol3OgPioi4SOzK/K2cohVQvqY6RXyryMUT39RTul8BR/liRQL/AObXN42ZHo91yRN0EIlOaOSQ5qw1c9wTta6LnxMeZNQ866LHAmLIoNnsRlebf8r5/jLp2GQLRNrx3dOTg9ORyfDFrYFSOQid4iaMeIfz8a0prZ1ULPwfrjTE09CmDIpZuAjKF/kj90TEPiI4txRd2oCe2+AJqC5E5V1qSevEg/xE9gzG8cc/GwKLUHKUbNcOdJpj7hbZOECPNpToe/B6ej4o8N4AsIdM/IkxwSFZ7sIJ9d+Op3WrCixo6JjptQCWvzuyFfUDH6A1/D8VQ9+AXnbggHsy3OnY2SdJhjjBMyiIl1OruoT23sRczVNJsLPind5kS6gWg+f+n2baYYZ9njNcA2gCavJ05JVzqp6ttaY3o2G9yrB1cPJ0kiXOKFvo88nzPIuND1J+qerkhtaZ7QJC5VE6FWiVNJoV3TQzG++ainQs/fJlqSLIk6TcGa60PJdoDm/bu73LR5FVFWzMVmoquPbNIvAFXy1Z8gIPBBqBEXYSB/1B+qE+KwEntEDy4/16JsHrmZMgN2lr8G4OfnD0efTw6NPBx/GjIa/EkSsZaitQliooVgYUFmWZqz9w2o28Z6eiB9GbQ3viKSGGP7GNCPDaMzhpzEK1Sf0/e8VmcCeoIE68rRP/o4y8FDgLl0boqbYALQdL8YQVUc8KRR4GwZCzZEKLw9+r+RjH4LA6xBC9UXu20KghqbF8lS5AZ1cntO10MG5wGVxavW1cS672Zo4i/Nio9h/S7iZ076y1po61fmt5XO/1X7d7NexPRF1t0hR0P5x9HE0DNiGvxv9enjwafz++OjT6ejTO9pWOeIKJ0WMdv3D2/HBhw/Dt0Qe4atnsznZ2kI2PB0gdKJaE0Wq9nfXEWOJTUYSufkr7rrEJdpdcXBrAO4WnEt4VWT3tskXf1+RXTwZvT369O4EnuHQTkdMLwn23/cHK5c5VfV5XY7s2B6TGNwdww3c2hI1kT2SAe2gVhTxXKVLxPoFXIT5FbniLhvEndfajheTRdB66Af7QbAinaWwz7bxmtxJOp+HiVBc3C8UcwSe1jvOwzgRnkBrRK7HEHr2Jox6JAHYbVxcQb6MUtxl4wSlkALDaA4vez22084kzBUgWv4K5YftfQdKqw8//0yxsoSJ9R2W22gb6PBmMKZFpU9i0PDjVXo7lhfi9gAtBzUXaTrrsAmlJ70O0oSEL1JE5hHEQWKHjF4ZvvYnVJabLyHqw9WyiNLbBD/dhsXkSo/pMM8I5lYHJkgyK075UeUhZRTKBuN+PQGL/6KUY+aMW1OZZR5eqn178yLOPBJOj5rgr77/7zxNzh81TY9ErIQg3W73sfXAahoEEDyuRAtY4nefk85pTLQJ9sTG61XIPdvasHy9IltCO26rz7utq7fbVwRrXe3IeAtp+FTyH9lhVvEHW73TWA09xQl+XagIRL1CHdVvQ5qx9DW5RRPaK8Zz3l6R16qVjTWTDT05ZLaza1xDo45hfj2WPIOYRua1UccXPT219PDDRezfYE+0zzn47Gvk5KD5xGCVQevXo6PTk9Pjg89N3SQDrOexTXAc5U4cUTgljCCBabUtnDors5f4owS8wH8Do+Pjo+Mg+hnyoLt11o7R4rcp3j1Hce1uBWf9YOHRGLK5flJmPozJxulcMYb0WJrDh1+PjzAnNT58ty/RRmkeKQQi1Y1UNs7UYhZPQhPihLfX4L/3zgrKNQWfUdRi2rtwo6PG2ezZM0ePyHGaHJ+KduvFNpG9De6220GrMibHumzNlxfI0XZrdxt2O3ZHSii1nsOT/4HggwoRl31gooMOoNdJRhcnI+cZqKcB+xrM/B2YhZeX6B1gt5WDm45obVsP7sAio0hNv4KLT/gPGTwXFoYwnZxKUpgxDi6D0IANCP36TRBhpoC56VfcRImmTAWqQTz5nhxyhx+JHm+CK4ZgiVpR3A89D9fjj2WcKTTCE5Qvvc8XZP9pV+HnfrnL0xi/IFPQekAnCre504ND9KN8GQ1sQvwYWthRZ+tWINuXx23oDFP754PTf2BMTX9c+L8H/zwYszPgtspnl7H2aLBGP841jmPxCuqGhULqOPelCTQxqwZ1PKQJp9rm3gkRcY4LWhjnseuWMfYfyzRbzr+zGnNVhFFYhL70/MGyRCqfZPGFAt8sPMlDI1ADUinPaX16D8MhuCLqLjwgircwhFYbGyh9Aauyz/t0NktvsRctIHXzrW5v0KXo4W79oIXTJdub4QiVGXdI0x8nEIIQ4sIKLYiTK9rHAmtEqzQSEFgZWgh+hnq/drvq+Qz6iEGv09FjrH4BxTbaMFGAr/kYxZEsicoXaRIRasR7Whnez+zlFeHmpOJitkTFy4fBMs8C/h7M4otAOgeTWezrHiRGIkO3cDPvzsO78TxcjHWup/f81YuXu2afsEROJZR5A98nJlf680Q/g3FB9A6hdagKJ83shCxa/FKc5iWATIUFuWxvjz5+PjoZjQ8/HvwfVA2yx+xRmuDbMQPILSFw+5pKX+PgVrPprtlcd9U5G92ReNi0CWb2Xw9+G2E8Rja1QaE/tZB8f/hBq28FdrwUv6jya+cSdxkIywUllX1/QVI/j/OcLKbvIx6qkI8E0KYZgdP3cTwPL3VGs5pM0jEsHPKYqZKZf6/khgMjHqoJQgYt1KQggryHh+4JxVndEfVarcRZauonR8NdsU/aZGw2MybPp2da5ChuzDhe/t9b/ZbbkYwe+cqWLM/DDAdYYW+XOpCk6QTaQxnP+laquHTG1MwOkwXaejfCT9I3po8WjNssLhRyeb4sTKJcZ9gIez9mjpbagUaMw9G+nYazeyDEpr/NIE0hpFQvMufy4mu+ciKUBi/wxRBAA5u81i3yjUfwNjboGftkcJnGTQeUaW5+FKWYE73sG09p6fkpF0d146bCQGTC8SJLJyrPv73HaNHlQd+fSmNXB2yJyyKOKIinvxzDtxcsov8Ob8KOVXIKaGTQwl4cggc3YcbWkXeygHYxF3w1NSlU+e7Ld816ibDLBRGMJCa4jkljCbqrdZ75r8tMPn4fSisRWqqTlSOwgzYmTqgo1yTy86t4Tmy2C5pE21ryXSNLMdA0U2qcL8KJteu33n/58GH8cXRyQrZVctfxdHwxC5NrLQ0U3+Cga2NoaBo7uAsXBVVHjNgtrsl0IarT+HKZKfBDI3DNgVpFtKDKnwgu4wKo6ty9m+ZAFTPSTZMs19DDZRQXekQ3TslyrBUerQ1FY4gm5w80tbiKyqk+3U/BBPOTZTYDNZjmKB2XOWHCCPi4WcKd/krErBOxjrVjd9K00VhrYjNvRciGQd8fQ6iJiXuyCavJfPFtvmqO3S/n4xJoPJ0ui3iW61E/YgZLiA2B5IPeGVXfzxWqRzF8kLUgb2I7nId/psksTpZ3XSoukbQtE1TPeEYGdthbGRKrzUotuF7ZrK/SP+g52CrQsTYGai4FY2PZswmB9qJOpRtJCqJLZLCQnyHCQHHPoSVF6S68Rx2jFKNdwLar63GOtC1zFRl0DHD9DlfpLMohRQwzIOvShQOep17x12jYU7uOHNRgigx0kYRNxzZMD2HGxrHTWFve+qkMfWakIsVaBXYRJSJGLtolVlOF5kCfRo11fRS/0SmIWclm6tko5roO7YUMlo99sFuwBsnCg5JPf6oszYfe71+hd77V8oDeOesz9KD30N9deci+SRzrb5wkeHne7Ty8WnnlKZIbOkjyCvxbKtNWiQY3aJVTUKohaJXQH9utCiwBCxYksxaDGc/qzI54B7fxQuGzH8rrPLxWdhFTvi5RqsJoDkUWX16qTPSpYJ+bBM2fU9JnSF21lojNpwnX66KbC7AskM2CpRNG0bhIx1PE+uI747il/LJe962WOEy0iOvKve5QlVO78CXhj1K3X3GiJJwowUFnZ30lNSb+1k2RK5KmnSys780ukpW5kSmHJfpeawBPhvLVs4e/sQEk6pbjMX2sqtkmujG/aXy2Xq14KQrVPE38TM3SMKrMWsbSHKu8Eb+RCPEDuzHvDk4Pxu8Oj0dvT4+OD0dSlWjWlAMd0YgnWYQFZR5+Wu7/dNnooWvqR/9Cp1nXm1GyxuiMqqzRVTwSjW1OYUTRxFTqUnpU18puLuchLnfv5UtdGS3LUDZlWC44Hp0KQbq2Bu7vPPmw65oxhKJeCBMvZhwywWsQXw4ZHaCxTNQsyHAHTOcB7we0ahqIpoXWrPyyXho0WQyaUZx/ytp4lI8qX+08krorNAMe7BDwp2BrFXD1k3ogvhQauOtM4sijFLGORND6nUYi5byL+7nGWZtwi7m13oZYkkOXRNN6NRAsv47tEpHzVx1EO+OAWee4KL1FO/40mRE8kkS71YkuxxBfK11e960DVIYU8wX3PtsbKqCjXPpsy/iLRIjaysTR+vnH5lGSk6Mvx29H9ukK7YsKRiTyFVYGRakMm0LvDcEsp+y41SrKRz+mfGXdc66qIPYkeuWaim+23XV26BqEHUo2+8hi1leioZ/fRKSGsp1O0I6HHULqT3XdfWgscyCdghVrM8XpJssClnC4tmVhxBHoeDJb5gVNEFfrC282Mltr8HqDCcw3M2q1NpnFKF1gGHpelZzmN9q4+LuwkaujsNuTwEvDYYGRLxqO5nDJeW1R5ByEysbkzSgKfq3TRmPsRxjiVy43zXRSQIOsXFnBYaena3sVvjSDhqQX1VRbf9yTxUgTVTHnYR1jIrZO6kpThjbGDEZYawMJoOxN4suRw4crdjHjc6SfR6Pjk59+gq0VaemTYf2bKL49LUMzqyZFIpouB7u2VB4v1O8Cpjk9g6oLdj8ItgMQOdYlaiO3bD7s/cgIM35E2UFiwc8j2MaJSqR4hjL3PWwxYWDXEIae1hDKilBOfC6Zu0hRquwUX1SCqy5+GO1IOjYwQdKno/GH0cE7AmQKQm2//8i5Um9t+SvBZ+mkYGPoUgFp+3zr7KLKa59duE45qs7msvZiEvl2kV8rjV5pfhuXpS83ONaP+9Ay0wdP2K8uyXg8zDO7ecH11Q9HJ6c+Cog5PCfzaBfGtnCyys2p1xe6rV183n31yeyKYOsc7WfAul6F99lvZyfPPDkdvI1NSVVjXHKeyfYsSnbyMQUtMZslSIeOBv2Q7IEOuTazsuJYjUVQSryzahoXhkaZx+G3NXH8z6NTFFHmtfgBejAQ+1oPNHzftzV01YW3JGUQF7lE8Gj+t+HdpxOgXT2L+ID6Is3Ev68Zn7VjT16ScjjsQRhRYD30TjiZjdTrYFmT1/Wcr005aJCrs072xqcnCeXgfDplnGUf8fSpAdvUcAKKU8g3QOyld0tKYPg/UC0DNpJsttr2Anbg3BhvQ5CO82lm5KWenRmH6tuFQ0KKQqVZmhf7a3V/NUOL5EvZNSec9SpZaQMiGuSs1Dbz/jZdzugoWZgrZmQpRWlihmhGdqElaJaBpT2fqJE+xkT8GLa2kGXEoha9Ugn96xM0JmdwTkVzWpNKG7iLa2uFWztxy6qZJrP7+kJvw8U9xFHX3bA+Mv6vGypb+M0KlSaF2mpncDVruAHm4b0UvedpprRgI7tEOuOisW7I9ygShYgQD0nqSIqOKKlwJPaSHk6Qw5y85GBkqM+2/IQucTy931pVh4lwXeobrqVCU0pKOfyvIdIENbaNpuXiTrTZbp0efT58O6blIgFuXlaRfpX9hTf48v++HB1/+ej3Vp0OolObx8KmvsnZlfKq8ulJBLUhCx+MDYElbL8X9Db8hw4aOpvBQ6HygiIoDn9gUD8J/o1qdrScL3yECb6vMagK3BGue8QJGQJo4D46eq8Ygfd+dHD65Xg0fhS+PlbIHEbuvpxPsbYM5F9NBJh/5mCXIKSVz+d+VCn3y0efj7bJUPoezmZyNMKvVMKKe5K0UOOpuq1vi001afDJ3gh/P6W++/AL74LtX4bdrfchBTP4qd0/yx/bZ9GzTncrTshT75pphmeDTocq6bzFgZ/p/Y/w2edjTrkY+fAaeUrqRnqdK63B24BnmiZXon7IF0ASShu2X1oq0RUiSfvJez2Ic1MwWi6IEeu28hs19i7acfadqnKYHtGhCW24m0rHlef4UDp/vFlqJ9IWVwFEymc7sGWcjljMw7xOltR0TRs8rZ/rajaXdE9oHyBqdQ9AM/P2H6OPB7KRd+Fbey2RbANtSo4G54vwQUtDBd+Ww35ZHAKW1+Wiu0hxDe+H5ACjGBGiJUjiRSl7d+/BreNarro50tcIfXP+F1CxF6jbiyxFF2ee2wd/WLd+VE3+XmqDrDVPhbZWdwNNn+8btDp1r5P762qktTU2QZe+YolFUsSJFG6FJJyzFmVLdoYZmSC39Xc52s2237Dg2dAVNKDdehBYf/vbVosc2VXHNSkladCRumaQgYDM2SRSjEHVidanjhOvkJ1rIM+72pbqC2MzXvLc9fbv5kwb3GR+V8cUDG8MEfp9vTZtJ0DZFiBXrHlRMtNhkC4K+0pNdeSgRe1wXr/dwh85gUxVtTiJObVefZ1E1Ut5h1TsEE7ORb64sE+DVEQQwKnCuoC5nOSaJHUFUp5Qimgil1+Clkku/3/XzNg8+wD1QzXd+/kMXq/d+ljvpLnRPCPD9fX13iWvmrNTMhW64pDYgIZ1sJLIsJOWJulPS0sHCrowSma4BbEXrB1vOVyLZoe+kZZEywk5ZlyHVTNVKNAZpUzxWbauS/emNk9C1UvNehIaOnPbPEOhu5j7tCgVBSWVXsPrttBdpLqYsum0budn8tB+wab+4JW5PSxJ9jp4oogTXhqW26oh7cJvhx8+rGlKVUTfXNORZuit54ypMCwv6OLyuccFkjdDTQE/99YupBH5dRhCSvMIiKNdg7E5BWLeRcYrfDUPqoH64vVchTmdReAys0GD3NghlPxrMquZ+ubbZnov5KO1Gwf8mLksn41FJvH4Hq8d4utllt5O8xL7Jm2LiUoKi7bX8OpFdbOcF4F35xm07GF5/KeyRgUw6HU6H8Gti7tbMVe36DSsH1UfVo4GKhmGKfiUxNI7FZlvuZ7/CNUlIX29egLoEeP4ujBYVnYWo8Ub7r0qb+KYJa7she6yS5h+ly9DgUZRS3MJG/vJXz7YRMTVNh9zlcVs8uv7zsZDRNwkZ4js3BDVsOxTUCbO4XNGVBmy80pPiQFlbt1ZNZXnP98zp1BdejOz2OjYpPBUJSmuwVTjYIbTYVpO0wf8HkR1gNVJqLqmN3HfrN4Byf7u8012kc56+WwY1MyWpKpBDn5vOr74jcPW1dZX2a46yDqH7ROQIYIqT6VZZzLrMrKZh5UR1cwSw2JdFao7KbO4rOvkRN9yMaTRpUfIlUxHdxzWb12Yqax8ux2kIEZ6nEtdNXQ+KusY8OaUTTldi3tZQ7WTaqbSZVM+p60JsvP4tiNaH8jrytZmCHJ1qDQRAow+6eltiLqCKqbdrqkSY9edX2dlgWtcI9TM5EfDK/n+CCqfhAvFo8oTJnQzsv319328s7Lf/hr6f+JDex86v7S7W53APeu7+/DgcioPn9yzgbsNLksKvz53V4FXLz50DP80ITvuxqk9ujQTuE/d9fEy8OHMXS7OXDJJ23Dm5krl9PYVL6HRjattWJ3zdyKOGh5a/Liij4SBdKancw7WDAqGZxX9X7/uT5Iim+2fnwcBlsXwy9mZex6cnT0NLj3DbVu0BUNZv003dtIptN5++HKC+zYSW0n/PtV3dCdjZ5Geff9KhbPi6n4lJygGOsJZS5fwznYFQbXxVQv84/O4rPfmBU1mzrff9zRyLMtlwIs+u/f7GVIMXrVrykX4f6foFoQzNkcX4Nv3v6nPoIccsxVuc2Ts6CjFdhrtuK7uLtqEVqej+FqvkV4x0wF1gbM+6NeFqUDxdT8I1k8nSaV081Ej+8Kg/maiNOMo3auia99GXndMaXTTQbORKmdr5nCkz1WKhBPHfhzr1/JmnWpu065vPF0nlGj+Vl6gmXSyi0QbqNOUyyiWBK4LWgbGwUXihJexL6j3TzldXVyFdEsrL3KQS4NV4oekCb+m2bWuQDR2orN+4BQIuRV04V3KK2KakCx9hAt4WgLVDarfn6nCd9te855Ru1X9l9J09tLbl5WMzAxqtwY3XhQ0NwmRLXquMz6WmKnLmJK/KsIKxJLOHKvcQoFk+8ep0813BivRqNJjdeFY2RIqzNrs8/clltlD172uLUzDxv4/AR2m3BQL698xaUq+fd4yipD83NGhq3mHMQewl6qgWUIamd88J+NKt3V9HksfV265W+sr0wZAnDgembp+r7tFf14O5O8e/u1wxaIdUxLazNjR1zX1a8CXNC11p3lppdLZjaJKEFp+3ZXsP0pWcrna5uXE57JsSRworzY3VdFig/69Cf5DJsH24ExWy7b6jfsu4PtyTLS8bLPMV6vyJxH0bgQ6cJJZ1n9fSwpvuhnZ4R2r0gdv93dedjziSe13NZ4NvS58xn0hvKAy27KgrXKu5ml23/Wqm86V9RExIjYtF7R7Cph9X99U4p29wtjikLYGOUiK1whM8zuLzeY7SJqat6RBqxXgl3+kOb6S0TWNnxlI9xNyduM9pY6WsgHJ19bnkASfxGprmWiUtzra9OCyf1ls5Qppj/AjGSaDqz6KrLt0WHzpxRvdxaTN7R6yumNdNk9SSBOftkBUPUJLiHVpkD2hljNT7rHYJ799MdxwkZJmyIf9xi8OiA+AgPzJLCTt0AA8j+aR1i3auvWjualpPiDVqCqK/y7ndPdgc+2pI+DsISZlVs6JZwOOj959eYsumfzsid+SllU1WBfWOpqcgXDGxlpzR+8R0kB+manIt7ao+u777YpDj3+maL/VAuE+GqzQvptL6+TCWAqhChwt4Xp/n9FYuaAnsq+rUg9ppxucK50PSeuXFJZJrE/Hlj8P8W6OoehzkcW8iOJEEqbi9UT6r5U/7Wo3AfOc4I2O3uP5hi8I9dw5mCKnhqIkppPzrzAp8mHj937K1q8n8nDuHKs5ajKDIGmlH35xRlh1ol8aGPp8QzS/iBMLD2jeDDuVAimNOFGTYb83R4H7eih0njMmKvr1fjhfzorYX+aIZUEbS+EgFf89P5iiHzBlnXsOXb4/mq632EwRBmDH4WYGSL+NvNOGZ1jpt4OQkijMoiNJd2n//JnWD2eU3MRZmsxVUrynWrfPZKvy63/Fpro0dCNbjsgvXePXsfi2+Ucyp/n7NBtylX0TUz5najNf7LtpfwlpwTKQ8+9dCv0qvB7cGUZIPtnYNKPglqzqNrgYGPlRhk0c4bI1pJj3Il7Qe3/vVbf/qtvr9oPBLn2P1DREufP15u4vUDNzCj0f3IswV/Uxg1fB4AWNwtQnNQ1ers5X/72UUnr/r2vtfySC9q96/Fhf69dKNyusEdxwdhve5z8SWqRk/cK3Nef6pXCsTPsmBBCqN3Ti5k1wVuUNgN914D785q+K0SC+bvvm213K1TDQvOssnBa8WXlOmTAYen3POp3plY7q/mCvtzfw9Gkcz1yC5Gss+vaLdY4b9PUITZ8cRABTfi/DP1ND9Bz758AIftXSuO5BbeUBEj7NDNXBZs/RVyiG3m8H7387GH85HH8+ODn519HxO8+pVcq8HxfrzAh9296c2Al0Fx+lbv9m0H3e6+78Pb8KBy9299XOXhS+GvR2J5Pnrya7ajDZ25uonZf9vZ0XSk33opdqOn0ZXez2euHe3s402nnxMlKvLl6+2B30VTT1nEbW2abWnHN1pOyPbebsgf3DEWyHaRlgx3PI6R96QmW/q+74RlqXL8MlIRLIZxZNh8FaB1n0bWne+UazQKFTkt+HhX13DKjNrZ4j56iGHj6Swv0vmYWYod9ZAAA=
+  content: |
+    start_mkfs() {
+      volume_serial "$1" > "$MKFS_MARKER" || true
+      sync
+    }
+    MKFS_MARKER=/etc/kafka-node/formatting
+    was_mkfs_interrupted() {
+      local serial
+      serial=$(volume_serial "$1") || return
+      grep -qsx "$serial" "$MKFS_MARKER" && [ "$(read_hex "$1" 126 1)" = 01 ]
+    }
+    read_hex() {
+      od -An -tx1 -j "$2" -N "$3" "$1" | tr -d ' '
+    }
+    find_by_uuid() {
+      local disks
+      disks=$(blkid -c /dev/null -t UUID="${VOLUME_UUID-none}" -o device) || [ $? = 2 ] || exit
+      if (($(wc -w <<< "$disks") > 1)); then
+        fail "several disks have this broker's UUID. Detach the copy and reboot: $(lsblk -dno NAME,SERIAL $disks | xargs)"
+      fi
+      echo "$disks"
+    }
+    find_by_name() {
+      local disk
+      if readlink -e "${DEVICE/sd/xvd}"; then
+        return
+      fi
+      for disk in /dev/nvme*n1; do
+        if [ "$(device_name "$disk")" = "${DEVICE#/dev/}" ]; then
+          echo "$disk"
+          return
+        fi
+      done
+      return 1
+    }
+    device_name() {
+      nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 ' | cut -d / -f 3
+    }
+    device_names() {
+      local disk
+      for disk in /dev/nvme*n1; do
+        device_name "$disk"
+      done
+      ls /dev/xvd?
+    } 2> /dev/null
+    volume_serial() {
+      lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'
+    }
+    check_disks_readable() {
+      local disks disk uuid
+      disks=$(lsblk -dnpo NAME -I 259,202)
+      for disk in $disks; do
+        if ! uuid=$(read_hex "$disk" 32 16) || [ "$uuid" = "${VOLUME_UUID//-/}" ]; then
+          fail "$disk is unreadable. Repair or detach it."
+        fi
+      done
+    }
+    read_samples() {
+      local sectors blocks block
+      sectors=$(blockdev --getsz "$1") || return
+      blocks=$((sectors / 32))
+      dd if="$1" bs=16K count=512 status=none || return
+      dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
+      for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
+        dd if="$1" bs=16K skip="$block" count=1 status=none || return
+      done
+    }
+    is_volume_mounted() {
+      mountpoint -q "$MOUNT" && [ "$(findmnt -no UUID "$MOUNT")" = "${VOLUME_UUID-none}" ]
+    }
+    check_file_system() {
+      if findmnt "$MOUNT" > /dev/null && ! ls "$MOUNT" > /dev/null; then
+        fail "the file system at $MOUNT has failed. Reboot the instance."
+      fi
+    }
+    lock_mount_point() {
+      mkdir -p "$MOUNT"
+      [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them elsewhere."
+      chattr +i "$MOUNT" || true
+    }
+    RUN=/run/kafka-node
+    STATES=$RUN/steps
+    boot_until_done() {
+      local delay=30
+      sync
+      systemctl --no-block start kafka-room
+      exec 9> $RUN/runner.lock
+      if flock -n 9; then
+        rm -rf $STATES
+      else
+        flock 9
+      fi
+      trap 'exit 1' TERM
+      until run_steps; do
+        rm $RUN/back-off 2> /dev/null || delay=30
+        sleep $delay
+        delay=$((delay < 480 ? delay * 2 : delay))
+      done
+    }
+    boot_once() {
+      systemctl stop kafka-node-boot
+      exec 9> $RUN/runner.lock
+      flock 9
+      systemctl start kafka-node kafka-node-boot
+      rm -rf $STATES
+      run_steps
+    }
+    run_steps() {
+      local step status=0
+      mkdir -p $STATES
+      for step in $STEPS; do
+        . /etc/kafka-node/node.env
+        if is_pending "$step" && ! run_step "$step"; then
+          status=1
+          is_optional "$step" || break
+        fi
+      done
+      return $status
+    }
+    is_pending() {
+      has_word "$STEPS" "$1" && ! { is_done start && is_done "$1"; }
+    }
+    is_done() {
+      grep -qsx 'done' "$STATES/$1"
+    }
+    is_optional() {
+      has_word "${OPTIONAL_STEPS-}" "$1"
+    }
+    run_step() {
+      local state=failed error file=$STATES/$1
+      if [ ! -e "$file" ]; then
+        echo running > "$file"
+      fi
+      if IN_RUNNER=yes "$0" "$1" 2>&1 | tee "$file.log"; then
+        echo 'done' > "$file"
+        return
+      fi
+      error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
+      if is_optional "$1"; then
+        state=optional
+      fi
+      echo "$state: $error" > "$file"
+      log "step $1 failed: $error"
+      return 1
+    }
+    list_steps() {
+      local step
+      for step in $STEPS; do
+        if [ -e "$STATES/$step" ]; then
+          echo "$step:$(< "$STATES/$step")"
+        fi
+      done
+    }
+    export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
+    log() {
+      echo "kafka-node: $*" >&2
+    }
+    fail() {
+      log "$@"
+      exit 1
+    }
+    has_word() {
+      [[ " $1 " = *" $2 "* ]]
+    }
+    has_command() {
+      type "$@" &> /dev/null
+    }
+    retry() {
+      local deadline=$((SECONDS + $1))
+      until "${@:2}"; do
+        ((SECONDS < deadline)) || return
+        sleep 3
+      done
+    }
+    back_off() {
+      touch $RUN/back-off
+      return 1
+    }
+    connect() {
+      "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
+    }
+    main() {
+      [ $EUID = 0 ] || fail "run this with sudo."
+      install -dm 700 $RUN
+      case ${1-} in
+        boot) boot_once ;;
+        service) boot_until_done ;;
+        stop) stop_node ;;
+        status) show_status "${2-}" ;;
+        tool) run_tool "${@:2}" ;;
+        compose | check_volume | stop_containers | stop_at_shutdown | watch_volume) "$@" ;;
+        *) call_step "$@" ;;
+      esac
+    }
+    call_step() {
+      if ! has_command "step_${1-}"; then
+        echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
+        exit 64
+      fi
+      if ! has_word 'start services' "$1"; then
+        exec 8> "$RUN/$1.lock"
+        flock 8
+      fi
+      echo "kafka-node: $1"
+      "step_$1" "${@:2}"
+    }
+    watch_volume() {
+      while sleep 3; do
+        "$0" room > /dev/null || true
+      done
+    }
+    ask_brokers() {
+      tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null
+    }
+    list_brokers() {
+      local ids
+      ids=$(echo "${1-$(ask_brokers)}" | sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
+      echo "$ids"
+      [[ " $ids " = *" ${BROKER_ID:-none} "* ]]
+    }
+    count_under_replicated() {
+      awk -F'\t' '
+        /Partition: / {
+          all++
+          replicas = split($5, ids, ",")
+          in_sync = split(substr($6, 6), ids, ",")
+          if ($4 !~ /Leader: [0-9]/) offline++
+          else if (in_sync < replicas) lagging++
+        }
+        END {
+          if (offline) print offline " of " all " partitions have no leader"
+          if (lagging) print lagging " of " all " partitions are under-replicated"
+        }'
+    }
+    topics() {
+      tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"
+    }
+    tool() {
+      local tty=''
+      require_docker
+      if [ -t 0 ] && [ -t 1 ]; then
+        tty=-t
+      fi
+      ${IN_CONTAINER-docker exec -i $tty broker} sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
+    }
+    is_docker_active() {
+      systemctl -q is-active docker
+    }
+    require_docker() {
+      is_docker_active || fail "Docker is not running. For the cause, run: journalctl -u docker"
+    }
+    check_quorum() {
+      tool timeout 50 kafka-metadata-quorum --bootstrap-server $BOOTSTRAP describe --replication 2> /dev/null | awk '
+        $NF == "Leader" { now = $(NF - 1) }
+        $NF == "Follower" && now - $(NF - 1) > 15000 { print "controller " $1 " is not in a quorum" }' |
+        sed "s/controller $BROKER_ID /this broker /; s/controller $((BROKER_ID + 10000)) /this controller /" ||
+        echo "the quorum did not respond in time"
+    }
+    start_docker() {
+      local name plugins=/usr/local/lib/docker/cli-plugins
+      sysctl -qw vm.max_map_count=1048576 || true
+      systemctl enable --now docker
+      if ! docker compose version; then
+        mkdir -p $plugins
+        name=$(timeout 5m docker create "$COMPOSE_IMAGE" none) || back_off
+        docker cp "$name:/docker-compose" $plugins
+        docker rm "$name"
+      fi
+    }
+    compose() {
+      require_docker
+      COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"
+    }
+    compose_up() {
+      timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@" || back_off
+    }
+    pull_images() {
+      compose_up --no-start --no-recreate "$@"
+    }
+    start_error() {
+      docker inspect -f '{{.State.Error}}' "$1" 2> /dev/null | grep .
+    }
+    is_running() {
+      is_docker_active && [ "$(docker ps -q -f "name=^$1$")" ]
+    }
+    once() {
+      local marker=$STATES/$1.once
+      if [ -z "${IN_RUNNER-}" ]; then
+        "${@:2}"
+      elif [ ! -e "$marker" ]; then
+        "${@:2}" && touch "$marker"
+      fi
+    }
+    write_immutable() {
+      chattr -f -i "$@" || true
+      cat > "$1"
+      chattr +i "$@" || true
+    }
+    stop_node() {
+      systemctl stop kafka-node
+      stop_containers
+      echo "Stopped until a reboot, or sudo kafka-node boot"
+    }
+    stop_at_shutdown() {
+      if [ "$(systemctl is-system-running)" = stopping ]; then
+        if is_docker_active; then
+          docker stop -t 120 broker || true
+        fi
+        stop_containers
+      fi
+    }
+    stop_containers() {
+      rm -f $RUN/full $RUN/stopped
+      is_docker_active || stop_broker_process "Docker is not running."
+      compose stop
+      rm -f $RUN/full $RUN/stopped
+      flush_volume
+    }
+    stop_broker_process() {
+      local pid
+      for pid in $(pgrep java); do
+        if has_kafka_data "/proc/$pid"; then
+          log "stopping broker: $1"
+          kill "$pid"
+          timeout 120 tail --pid="$pid" -f /dev/null
+          flush_volume
+        fi
+      done
+    }
+    flush_volume() {
+      if mountpoint -q "$MOUNT"; then
+        sync -f "$MOUNT"
+      fi
+    }
+    check_volume() {
+      pgrep containerd-shim || find_by_uuid
+      if is_volume_mounted; then
+        has_free_space || fail "$FULL_MESSAGE"
+        repair_time_indexes
+        lock_if_blank
+      fi
+    }
+    repair_time_indexes() {
+      local segments
+      if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
+        return
+      fi
+      segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data."
+      if [ -z "$segments" ] || is_kafka_data_in_use; then
+        return
+      fi
+      log "deleting the indexes of $(wc -l <<< "$segments") segments, which Kafka will rebuild."
+      xargs -d '\n' printf '%s.index\0' <<< "$segments" | xargs -0 rm -f
+      xargs -d '\n' printf '%s.timeindex\0' <<< "$segments" | xargs -0 rm -f
+    }
+    list_damaged_segments() {
+      local files
+      files=$(find "$MOUNT/kafka-data" -name '*.timeindex' -size +11c) || return
+      [ "$files" ] || return 0
+      xargs -d '\n' -n 100 -P 16 tail -qc 12 <<< "$files" > /dev/null || return
+      xargs -d '\n' tail -qc 12 <<< "$files" | od -An -v -tx4 -w12 | paste - <(echo "$files") |
+        sed -En 's/^( \w+)? 0{8} [^\t]*\t(.*)\.timeindex$/\2/p'
+    }
+    is_kafka_data_in_use() {
+      local process
+      for process in /proc/[0-9]*; do
+        if has_kafka_data "$process"; then
+          return
+        fi
+      done
+      return 1
+    }
+    has_kafka_data() {
+      [ "$1/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]
+    }
+    has_data() {
+      [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
+    }
+    instance_metadata() {
+      query_metadata "$1" || fail "the instance metadata service did not return $1."
+    }
+    query_metadata() {
+      local url=http://169.254.169.254/latest token
+      token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token) || return 1
+      curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1"
+    }
+    group_state() {
+      local state
+      state=$(query_metadata autoscaling/target-lifecycle-state) || [ $? = 22 ] || return
+      echo "${state#Detached}"
+    }
+    warn_of_group() {
+      if [ "$(group_state)" ]; then
+        echo "warning: this instance is in an Auto Scaling group, and a replacement would not get its data volume."
+      fi
+    }
+    step_packages() {
+      if has_command apt-get; then
+        dpkg --configure -a || true
+        if has_command chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+          return
+        fi
+        timeout 5m apt-get -qq update
+        apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || has_command chattr git mkfs.xfs nvme
+        has_command dockerd || apt-get -qy install docker.io
+        has_command docker || apt-get -qy install docker-cli
+      elif ! has_command chattr cmp dockerd git mkfs.xfs nvme; then
+        yum_install diffutils docker e2fsprogs git nvme-cli xfsprogs
+      fi
+    }
+    yum_install() {
+      yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"
+    }
+    step_secrets() {
+      local name file=$MOUNT/.kafka-node
+      umask 077
+      touch "$file"
+      for name in $SECRETS; do
+        grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
+      done
+      sync "$file"
+      has_word "$STEPS" metadata || write_env ''
+    }
+    write_env() {
+      local text file=${COMPOSE_FILE%/*}/.env
+      text=$(cat "$MOUNT/.kafka-node" && echo "$1")
+      if ! echo "$text" | cmp -s "$file"; then
+        umask 077
+        echo "$text" > "$file.new"
+        mv "$file.new" "$file"
+      fi
+    }
+    volume_id() {
+      volume_serial "$(findmnt -no SOURCE "$MOUNT")" || true
+    }
+    has_own_data() {
+      has_data && ! grep -qsv "$(volume_id)" "$MOUNT/.volume-id"
+    }
+    lock_if_blank() {
+      if ! has_own_data; then
+        step_directories
+        rm -f "$MOUNT/kafka-data/.lock"
+        chattr +i "$MOUNT/kafka-data"
+      fi
+    }
+    wait_if_blank() {
+      local name
+      if ! has_own_data; then
+        lock_if_blank
+        pull_images broker
+        docker stop broker
+        for name in ${BROKER_SERVICES/broker/}; do
+          once "$name" compose_up "$name"
+        done
+        wait_for_cluster
+      fi
+      volume_id > "$MOUNT/.volume-id"
+      sync "$MOUNT/.volume-id"
+      chattr -i "$MOUNT/kafka-data"
+    }
+    wait_for_cluster() {
+      local brokers='' partitions='' others=''
+      if has_data; then
+        { is_peer_listening && find_brokers; } || fail_as_lone_copy
+      else
+        retry 60 find_cluster || find_brokers || fail_as_waiting
+      fi
+      if [ "$brokers" ]; then
+        retry 30 check_partitions || fail_as_blank
+        sleep 3
+        check_partitions || fail_as_blank
+      fi
+    }
+    find_cluster() {
+      { is_peer_listening && find_brokers; } || is_new_cluster
+    }
+    is_peer_listening() {
+      [ "$(list_unreachable "${PEERS%% *}")" != "${PEERS%% *}" ]
+    }
+    find_brokers() {
+      brokers=$(ask_peers list_brokers) || [ "$brokers" ]
+    }
+    list_unreachable() {
+      local name
+      for name in ${1//,/ }; do
+        connect "$name" true || echo "$name"
+      done | paste -sd ,
+    }
+    ask_peers() {
+      BOOTSTRAP=$PEERS IN_CONTAINER='compose run --rm --no-deps -T --entrypoint env broker' "$@"
+    }
+    NO_LEADER='Leader: (-1|none)'
+    check_partitions() {
+      local has_this="[0-9,]*\b$BROKER_ID\b"
+      partitions=$(ask_peers topics --describe) || return
+      others=$(list_other_replicas "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" "${LOST-}")
+      [ -z "$others" ] || has_own_data
+    }
+    list_other_replicas() {
+      local name
+      for name in $(sed -En "$1" <<< "$partitions" | grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
+        has_word "$BROKER_ID $2" "$name" || echo "$name"
+      done | xargs
+    }
+    list_awaited() {
+      list_other_replicas "/$NO_LEADER/p" "${LOST-} $brokers"
+    }
+    fail_as_lone_copy() {
+      fail "this broker has a copy of its volume, and no other broker responds. Start the other brokers." \
+        "Only if you are restoring all of them from one backup, run: sudo rm $MOUNT/.volume-id"
+    }
+    fail_as_waiting() {
+      local down
+      down=$(list_unreachable "${PEER_VOTERS-}")
+      fail "waiting for ${down:-${PEERS%% *}}. Check its instance, DNS record and port."
+    }
+    fail_as_blank() {
+      local state='no data' advice='Start the other brokers.'
+      [ "$others" ] || fail_as_waiting
+      if has_data; then
+        state='a copy of its volume'
+      fi
+      if find_brokers && [[ ! -v LOST && $partitions =~ $NO_LEADER && -z $(list_awaited) ]]; then
+        advice='Attach its own volume instead. If it is lost: sudo kafka-node elect-leaders'
+      fi
+      fail "this broker has $state, and would erase the replicas on broker $others. $advice"
+    }
+    step_elect-leaders() {
+      local brokers partitions down
+      export LOST=$*
+      if [[ $LOST = *[!0-9\ ]* ]] || has_word "$LOST" "$BROKER_ID"; then
+        fail "name only other brokers, by id."
+      fi
+      if find_brokers; then
+        partitions=$(ask_peers topics --describe)
+        down=$(list_awaited)
+        [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
+        ask_peers elect_unclean
+      fi
+      STEPS=${STEPS%verify*} boot_once
+    }
+    is_new_cluster() {
+      local found
+      found=$(list_metadata) || return
+      [[ $found != *TOPIC_* ]] && (($(wc -w <<< "$found ${LOST-}") > ${QUORUM-0}))
+    }
+    list_metadata() {
+      local IN_CONTAINER='docker exec controller' file=/var/lib/kafka/data/__cluster_metadata-0/00000000000000000000.log
+      docker exec controller test -s $file 2> /dev/null &&
+        tool timeout 50 kafka-dump-log --cluster-metadata-decoder --files $file |
+        grep -oE 'FEATURE_|TOPIC_|controllerId":[0-9]*' | sort -u
+    }
+    elect_unclean() {
+      run_tool kafka-leader-election --election-type unclean --all-topic-partitions || true
+    }
+    note_few_replicas() {
+      topics --describe 2> /dev/null | grep -oP '^Topic: ?\K\S+(?=.*Factor: ?(1\s|(\d+).*insync.replicas=\2))' |
+        xargs -r echo "note: a restart takes down these topics, which have too few replicas:"
+    }
+    step_verify() {
+      retry 90 is_broker_up || fail "this broker did not respond in time. $(check_container broker)"
+    }
+    is_broker_up() {
+      require_docker
+      connect "${BOOTSTRAP%% *}" true docker exec broker && list_brokers
+    }
+    step_schemas() {
+      retry 90 create_schemas &> /dev/null || create_schemas || fail "could not create ${SCHEMAS%% *}. Start the other brokers."
+    }
+    create_schemas() {
+      topics --create --topic $SCHEMAS --partitions 1 --config cleanup.policy=compact || topics --list | grep -xF "${SCHEMAS%% *}"
+    }
+    step_services() {
+      local names name output problems=''
+      require_kafka
+      if [ -z "${IN_RUNNER-}" ]; then
+        compose_up $BROKER_SERVICES
+      fi
+      names=$(compose config --services)
+      for name in $names; do
+        if has_word "$BROKER_SERVICES" "$name"; then
+          continue
+        fi
+        output=$(once "$name" start_companion "$name" 2>&1) || problems+=" $name (${output##*$'\n'})"
+        echo "$output"
+      done
+      [ -z "$problems" ] || fail "could not start$problems"
+    }
+    start_companion() {
+      pull_images "$1" || return
+      require_kafka
+      compose_up "$1"
+    }
+    require_kafka() {
+      local name
+      for name in $BROKER_SERVICES; do
+        is_running "$name" || fail "$name is not running. To start it, run: sudo kafka-node boot"
+      done
+    }
+    FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
+    STALL_MESSAGE="$MOUNT is stalled. Check the status of its EBS volume."
+    step_room() {
+      rm -f $RUN/stalled
+      if read -rt 60 < <(write_to_volume > /dev/null || true); (($? > 128)); then
+        touch $RUN/stalled
+        stop_for_volume "$STALL_MESSAGE" KILL $BROKER_SERVICES
+        return
+      fi
+      is_volume_mounted || return 0
+      has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
+      if has_free_space; then
+        rm -f $RUN/full
+        restart_stopped
+        restart_failed
+        return
+      fi
+      touch $RUN/full
+      if (($(measure avail "$MOUNT") >= 8)); then
+        stop_for_volume "$FULL_MESSAGE" TERM broker
+      else
+        stop_for_volume "$FULL_MESSAGE" KILL $BROKER_SERVICES
+      fi
+    }
+    write_to_volume() {
+      is_volume_mounted || return
+      xfs_growfs "$MOUNT"
+      if (($(measure pcent "$MOUNT") < 85)); then
+        fallocate -l $(($(measure size "$MOUNT") / 20))M "$MOUNT/reserve"
+      fi
+      touch "$MOUNT"
+      sync -d "$MOUNT"
+      if [ -e $RUN/full ]; then
+        flush_volume
+      fi
+    }
+    measure() {
+      df -m --output="$1" "$2" | tail -n 1 | tr -dc 0-9
+    }
+    has_free_space() {
+      local limit=98
+      if [ -e $RUN/full ]; then
+        limit=96
+      fi
+      (($(measure pcent "$MOUNT") <= limit))
+    }
+    stop_for_volume() {
+      local name
+      is_docker_active || stop_broker_process "$1"
+      for name in "${@:3}"; do
+        if is_running "$name"; then
+          log "stopping $name: $1"
+          echo "$name" >> $RUN/stopped
+          docker kill -s "$2" "$name" &
+        fi
+      done
+      wait
+    }
+    restart_stopped() {
+      local name
+      for name in $BROKER_SERVICES; do
+        if grep -qsx "$name" $RUN/stopped; then
+          log "starting $name: $MOUNT works again."
+          docker restart "$name"
+          sed -i "/$name/d" $RUN/stopped
+        fi
+      done
+    }
+    restart_failed() {
+      local name
+      if (($(measure avail /) < 64)); then
+        touch $RUN/root-full
+      elif [ -e $RUN/root-full ] && is_docker_active && systemctl -q is-active kafka-node; then
+        rm $RUN/root-full
+        for name in $(docker ps -a -q); do
+          if start_error "$name"; then
+            docker restart "$name" || true
+          fi
+        done
+      fi
+    }
+    show_status() {
+      local replies brokers is_up=true problems text
+      replies=$(ask_brokers) || true
+      brokers=$(list_brokers "$replies") || is_up=false
+      problems=$(find_problems $is_up "$replies" 2>&1) || true
+      text=$(print_status "$brokers" "$problems" 2>&1) || true
+      if [ "$1" = --json ]; then
+        print_json $is_up "$brokers" "$text"
+      else
+        echo "$text"
+      fi
+      [ -z "$problems" ]
+    }
+    print_json() {
+      local steps text
+      steps=$(list_steps | escape_json | sed -E 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/' | paste -sd ,)
+      text=$(echo "$3" | escape_json | sed 's/.*/"&"/' | paste -sd ,)
+      echo "{\"up\": $1, \"sees\": [${2// /, }], \"steps\": {$steps}, \"text\": [$text]}"
+    }
+    escape_json() {
+      sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g'
+    }
+    print_status() {
+      echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${1:-none}"
+      echo "${2:-healthy}"
+      warn_of_group
+      [ "$2" ] || note_few_replicas
+      df -h / "$MOUNT"
+      list_steps
+      if is_docker_active; then
+        docker ps -a
+        docker logs -n 99 broker 2>&1 | grep -v $'^\tat ' | tail -n 9
+      fi
+      journalctl -b -t kafka-node -n 20
+    }
+    find_problems() {
+      local names name
+      [ ! -e $RUN/stalled ] || fail "$STALL_MESSAGE"
+      list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
+      check_usage /
+      check_file_system
+      if ! mountpoint -q "$MOUNT"; then
+        echo "$MOUNT is not mounted yet."
+        return
+      fi
+      has_free_space || echo "$FULL_MESSAGE"
+      check_usage "$MOUNT"
+      require_docker
+      check_host_name
+      names=$(compose config --services 2> /dev/null) || echo "services are unknown, because Compose rejects $COMPOSE_FILE."
+      for name in $names; do
+        check_container "$name"
+      done
+      has_free_space || return
+      check_kafka "$@" | sed -E '
+        s/^this ([a-z]*).*/&. If that lasts while the other nodes work: sudo docker restart \1/
+        t
+        s/$/. Do not restart or replace this node./'
+    }
+    check_kafka() {
+      if [ "$1" = false ]; then
+        echo "this broker did not respond in time"
+        return
+      fi
+      check_quorum
+      echo "$2" | sed -En 's/.*\(id: ([0-9]*) .*-> ERROR.*/broker \1 is registered, but does not respond/p'
+      topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown, because kafka-topics failed"
+    }
+    check_usage() {
+      if (($(measure pcent "$1") >= 90)); then
+        echo "$1 is $(measure pcent "$1")% used. Enlarge the volume."
+      fi
+    }
+    check_host_name() {
+      local address
+      read -r address _ < <(getent ahostsv4 "${NAME-localhost}") || true
+      case $address in
+        '' | 10.* | 172.* | 192.*)
+          [[ $(ip -o address) = *" $address/"* ]] || echo "$NAME resolves to ${address:-nothing}, not this instance."
+          ;;
+      esac
+    }
+    check_container() {
+      local status
+      status=$(start_error "$1" || docker ps -a -f "name=^$1$" --format '{{.Status}}')
+      if is_healthy "$1" "$status"; then
+        return
+      fi
+      if [[ $status = 'Restarting (137)'* ]]; then
+        status+='. Probably out of memory.'
+      fi
+      echo "container $1 is not up: ${status:-missing}"
+    }
+    is_healthy() {
+      local restarts policy
+      read -r restarts policy < <(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)
+      case $2 in
+        *Paused* | *unhealthy*) false ;;
+        Up*second*) [ "$restarts" = 0 ] ;;
+        Up*) true ;;
+        'Exited (0)'*) has_word 'no on-failure' "$policy" ;;
+        *) false ;;
+      esac
+    }
+    run_tool() {
+      local option=--bootstrap-server words=1
+      case ${1-} in
+        kafka-run-class) option='' ;;
+        kafka-*s | kafka-*-quorum | kafka-console-consumer | kafka-leader-election) ;;
+        kafka-console-producer) option=${PRODUCER_OPTION-$option} ;;
+        kafka-cluster) words=2 ;;
+        *) option='' ;;
+      esac
+      if [ "$option" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
+        set -- "${@:1:words}" $option $BOOTSTRAP "${@:words + 1}"
+      fi
+      tool "$@"
+    }
 runcmd:
-- kafka-node units
+- systemctl enable kafka-node
+- systemctl try-restart docker
+- systemctl start kafka-node

@@ -1,7 +1,8 @@
 #cloud-config
 # kafka-cloud-init: broker 2 of kraft-prod, kafka-2.example.internal, launch 067e9f0b
+# In the EC2 console, paste user-data.gz.base64 instead of this file, and select "User data has already been base64 encoded".
+# Not for Auto Scaling groups: a replacement would start without data. See README.md.
 # Troubleshooting: sudo kafka-node status
-# Not for Auto Scaling: a new node has no data. Render with identity: volume and route53: {}.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -74,37 +75,990 @@ write_files:
         restart: unless-stopped
 - path: /etc/kafka-node/node.env
   content: |
+    CLUSTER='kraft-prod'
+    BROKER_ID='2'
+    BOOTSTRAP='localhost:29092'
+    STEPS='packages disk mount directories start verify schemas services checkout'
+    OPTIONAL_STEPS='checkout'
     DEVICE='/dev/sdf'
     VOLUME_UUID='a4bb5c43-2665-f66e-380d-6c8194d185db'
     MOUNT='/data'
     FSTAB_OPTIONS='defaults,noatime,nofail'
     OWNER='1000:1000'
+    DATA_DIRECTORIES='controller-data kafka-data'
+    COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
+    COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
+    BROKER_SERVICES='controller broker'
+    SCHEMAS='_schemas --replication-factor 3'
     REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
     COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
     DIRECTORY='cp-all-in-one-community'
+    NAME='kafka-2.example.internal'
+    PEERS='kafka-1.example.internal:29092,kafka-3.example.internal:29092'
+    PEER_VOTERS='kafka-1.example.internal:9093,kafka-3.example.internal:9093'
+    QUORUM='3'
+- path: /etc/systemd/system/kafka-node.service
+  content: |
+    [Unit]
+    After=docker.service
+    Wants=kafka-node-boot.service
+    [Service]
+    RemainAfterExit=yes
+    ExecStop=-/usr/sbin/kafka-node stop_containers
+    TimeoutStopSec=10min
+    [Install]
+    WantedBy=multi-user.target
+- path: /etc/systemd/system/kafka-node-boot.service
+  content: |
+    [Unit]
+    After=kafka-node.service
+    PartOf=kafka-node.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node service
+    RemainAfterExit=yes
+    Restart=on-failure
+    StandardOutput=journal+console
+    EnvironmentFile=-/etc/environment
+- path: /etc/systemd/system/docker.service.d/kafka-node.conf
+  content: |
+    [Unit]
+    RequiresMountsFor=/data
+    [Service]
+    ExecStartPre=/usr/sbin/kafka-node check_volume
+- path: /etc/docker/daemon.json
+  content: |
+    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
     #!/bin/bash
+    # Runs the STEPS of node.env at boot.
     set -euo pipefail
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
+
+    # The steps `disk`, `mount`, `directories` and `checkout` run these commands after their checks.
     make_file_system() {
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
     }
+
     add_to_fstab() {
       local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
       grep -qxF "$line" /etc/fstab || replace_fstab "$line"
     }
+
     set_owner() {
       chown -R "$OWNER" "$1"
     }
+
     check_out_commit() {
       timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
     }
+
+    # Formats the data volume if it is unused.
+    step_disk() {
+      local disk
+      disk=$(find_by_uuid)
+      if [ -z "$disk" ]; then
+        check_disks_readable
+        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
+        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+        format_disk "$disk"
+      elif was_mkfs_interrupted "$disk"; then
+        format_disk "$disk"
+      fi
+      rm -f "$MKFS_MARKER"
+      sync
+    }
+
+    # An unused EBS sector is all zeros, or random if encrypted.
+    is_unused() {
+      local count
+      count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable. Repair or detach it."
+      [ "$count" = 0 ]
+    }
+
+    # od prints each sector as one line of 8-byte words. Random sectors have no word of zeros, and no 8 words of ASCII in a row.
+    list_used_sectors() {
+      local all_zeros='^[ 0]*$' zero_word=' 0{16}' ascii_word=' ([0-7].){8}'
+      od -An -v -tx8 -w512 | sed -En "/$all_zeros/d; /$zero_word|($ascii_word){8}/p"
+    }
+
+    format_disk() {
+      start_mkfs "$1"
+      # Random bytes can look like a signature.
+      wipefs -a "$1"
+      make_file_system "$1"
+      udevadm trigger --settle --name-match="$1"
+    }
+
+    # Mounts the data volume.
+    step_mount() {
+      check_file_system
+      mountpoint -q "$MOUNT" || lock_mount_point
+      add_to_fstab
+      mountpoint -q "$MOUNT" || mount "$MOUNT"
+      is_volume_mounted || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # replace_fstab LINE: replaces the entry for the mount point in one rename, and keeps the original file.
+    replace_fstab() {
+      [ -e /etc/fstab.orig ] || cp /etc/fstab /etc/fstab.orig
+      awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > /etc/fstab.new
+      echo "$1" >> /etc/fstab.new
+      sync
+      mv /etc/fstab.new /etc/fstab
+      systemctl daemon-reload
+    }
+
+    # Creates the data directories.
+    step_directories() {
+      local name
+      for name in $DATA_DIRECTORIES; do
+        mkdir -p "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || set_owner "$MOUNT/$name"
+      done
+    }
+
+    # Starts the broker, unless that could lose records.
+    step_start() {
+      has_free_space || fail "$FULL_MESSAGE"
+      start_docker
+      repair_time_indexes
+      wait_if_blank
+      compose_up $BROKER_SERVICES
+    }
+
+    # Checks out cp-all-in-one and installs our compose file.
+    step_checkout() {
+      local repo=/opt/kafka-node
+      if [ ! -e $repo ]; then
+        rm -rf $repo.new
+        git init -q $repo.new
+        cd $repo.new || exit
+        check_out_commit || back_off || fail "git fetch failed. Check the outbound internet access."
+        sync
+        mv $repo.new $repo
+      fi
+      cd "$repo/$DIRECTORY" || exit
+      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
+      # Compose then uses the original here too, with the same project and variables.
+      if [ ! "$COMPOSE_FILE" -ef docker-compose.yml ]; then
+        write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+      fi
+    }
+
     main "$@"
 - path: /etc/kafka-node/support.sh
-  encoding: gz+b64
-  content: H4sIAAAAAAACA508/VfbxrK/66/Y6KqRTZBlm4QAjdLSxLnlNYE8IL3nHSA+wpJBxZZcSeajxvdvf/Oxu1rJJum9PafB0n7NzM7MzteqKMO8HE5vxkWrLRbWbTaZT+NhEedJOBG207PFW/jz6bcPJ8NP+8e/DY5t8fgoynweW8VDOrKWltEW+HE58m/C8U3opVkU++Msn4ZlmaRX1l1Y0DLDJC3jPJ/PyjiiJSfZCJbiFS3+EzitVUDauHAel/M8ta7yeCa8P4t7aOEudhPK58/FGbxr5XEYDa/je0am198WvbYtAtHtiQuAXjUTKFkkvP1UeOV9T3h/wIi+LbxD+Ltl83DEXHiRcIULY8dJGg0vH4bzeWKiEiXFTWHRv4DI5eQmgWlHwo/iWz+dTyYwv/jy5eB9YDuL348+fvk0GOIjUCyNl7BgJqBnMooJ4TPh/ATQ9sUFPsX3SWklY9FqOa27kfDuxJs3bwA0Wgwo9BaQa/8oyus4tcZhAoQr4ts4V0CJ6/A2htakEJd5dhPnbkGQdMT7uAxH1zhQjLLZgwjTCGh9mWXlnnBakwKwALzTTBzufxpsngyOD/Y/Cl4WiHIf5ldF2waCWPHoOtMAGTRKw2ncoBEiguSfJClMHsOoxfvB7wfvBn4R+fe30dKWmMhNh9mBn2ioSFJJz9tpvJH2fhRRhtPRjjP1aEUJiU07ruf/Bw0FUl/IBQygbWO1CDZEPooe4GJMTKjg4iKJvFGZw6ZeahZBwsOG97r9l/B4DSji41a/Yp/zLrDQoxjNS3z0hTcWW/UFiiaxvon6GpQZ+knBnYGcP1lL0X9bsWFd1nm5ap/lFkuUWN4y4cKYs663G3rjiw0UgdF1PLoZ0m4PcS/Dy0lzmwsGG4VEC4VeaMYcJbwD0X+1u9nv9ts1TJmR1PY+o1mCmlATskjc3rYUGNvBXnLHDQHzfc/cdJYPh1cqxDxV8HfEcTwLk1wgHCwXSdmxNUdIpVGE09mktk9FPCqzHGQLHm/kH0u+JE0Az0B94XlXcVn8taLVeBz0bKmZfECs3baiSCTjgPbisgh627+BkM7TMnjV64uiDMt5EaDyMKZaHVHcJDOcWgLnie2X7fYTo3EHqB9uwcvu7rbY6e32QREU8Z+iK6pZfAEgwDTmvKCB2syU62GwHepqSxx6T2HApE6KoeTTKXaXZwb9nmVwlMApgJr/6MvhaaXzUelMsQ0YGXde92ivcoVSuxeam8fJBKTioSjjKS0GjKcm1CsZcoSrPhMgaOsaa7yG2hUnFzy5CEvBQ0AvFwL7xBEyH6pd5rclctYNoz4kfBn9mwjY05vpJa0z4SE/gWDBCWaiS8eGZHVea5SloKHSgkApRJaS1s9hTZK6jviU0SERTwGG0TUc37l4kVTYqeN/aR1/OQz8fJ4aJ751crp/OjgJHGjzAclZYSE2Q4A/mQxxT03tEE/Ch2Cry5YEE2VUgu6EqTzmvwLNE8HzA4hTK76PR2L3raAFYO00zjskZ7hLNMRLxa46OKbCy8fCYaCseFLEFnfaReqWeTgTLp6poueK08HxJ4vgFDDvkIAnPoZZaLXLcHTjZeNxTYsiOSo8JjHoSYeeLX4LkkE/xBvxcqcrfuLOYgNO9D3+jfLNvI4LDGEBIlGZzUHx1BY2zyKiapaOmJ4V7Yoym4lqPzzs9zTRFDHM8RXBcYKVuRo01aRCtah+mzoRnpWEdyvGVcNR01AX1PUnp4PPJ0TyjmhakvhPJ05vcZ9BJ8ziNAKrEs0/GG2zDKr11VvJBXL1HuqSbFYmWUoWJQ+E7bsEdX7TPO8dHsUaSK5GaIGoDu+yPIIZCF5pGRIACwQNZ5FkhJfqBXb6USx5Pi0HlR3r4juXJkXC+NCd+yqIm4svjj6fHhwd7n8cEhjekgExtqG2C2EZB6xhBFjfQHWU/qBaja2nZ2yHYVvDOkKuQYK/Vc1IMBhzcDgEpjoE2/8hRhXYlfTov33eQ3snVvMBw13Z5owS42rCyvAiCEF02JIChjfngFkLwMIt/K8Vf+wJ33fbkjmMTe6ZTBAHqsWwVKkBjFxa0zbAgbXAfEZ2cnpSOetupiROkqJcy/ZPMTdRmuisqM+s2LBG8eWe03rT7Nc2LZH4fpYBo/169GkAqhh1+PvBLwf7h8MPx0eHp4PD93iskscVjsoE9PrHd8P9jx+Dd4gewcurmZR0NoAMz/tovAPWEikUtZ9ti5UlNClOpOYzOHWRSni6wmCnL+wNccHuVZk/1FQ+2fsx6sWTwbujw/cn4gUMBSXIqhcY++e9Ppr+QKmqzxs9sm1aTKxwtxQ14GhLwXKi9WiiLZCKMpnGGRjavVfiMiyu0RS3SSFuvZF6vBzNfGfR8/d8f4kyi25fzVJmdEfZdAp+EWvnh1lMFBHP6x2ncLQyTYQzQNMDPE3zEAY5YgfsLimvRTGPMjhl4TQuQ3QMo6l43e2SnrZGYRELAMtbAv+Qvm8LrfXFjz+ir8xuYuOEpTY4Btp0GAxJi9MrVGjw8jq7G/IDUruPmgOayyybtEmF4i+9D9gEiM8yAAYcFjKQ2CBDOcT5pT0R54V6E4I8XM/LKLtL4dVdWI6u5Zg20wzm3GgL4IeJ0tf8Mi5CjCjoBmV+PRMG/Vkoh0SZmkKx50V4BfxrHF5ImUeE6VEifOZ5fxRZevEocXokZMkF6XQ6j86CxNT3hf+4ZCkgjt9+KdUdQ0Iq2GUdL3ehcE1tQ/y1g7oET1ynR6etLY/bnUr71MQOlLdErWdr+gM59C5++6i3GrshlziBtzPQlyxeofTqN9G5Qe5rUgsXNHeM1ry7JquVhY0kkxQ9GmSiYQuRaSjFMSxuhhxnKKRJA7RW4viqK5fmHl44S7xb6An6GWxYsjUKNNA8JHCcC+eXo6PTk9Pj/c9N2SQFbK7DqiaJCgv+B00jFSowjNMyYGov1VniDVLh+t5bMTg+Pjr2ox9F4Xc2zlsJaPwW+rsXwK6dDf+858/Qby9Q53qpjnwolQ3L2VIZwk+tDhe/HB/9NjgeHrzfY29Dq0dygUB0ozgH93k2SUahcnHCOzBlP7jnJcaa/M/AagmeXXDQYeNk8uKFJUcUsEwBv8qW82oT0d4U9qYNhyGYAWBY69ZifgkUbTnbm2K7Xes4Fi3npXj2b+F/BC0b53uCkPbbAqxOVLqwGBrPAnuqad8ItX5bTMKrK7AOoNvSgkOHpbYlB7fFLEdPTT4CWbIx/IMKzxYzhZgMToHHNiEYbJpCTqymkI9PThHmsSBqehU1gaMxUgFikIy+xYfc4TusR4fgkmYwWK0sHwLXhf34c57kMSjhEfCXPOdL0v/kmcLvnj7lcYxXoipwFmBEwTF3un8AdpTHowWpEC8RDnSU0bql4OPLpTYwhrH98/7pr+BT4x9b/M/+7/tDMgZsR/+2CWoXB0vwyQTFVYZsFTQUC7jUSeFJg0Eis2xgx6q5MU91zL1nJOCcS8EmkcZjx9Y+9p/zLJ9Pv7Eb07gMo7AMPe75nW2J4mKUJ5cxdFMbD/zQcNQEipRrOYcfRBAIm1ndBqM9ze5ASJwWNGD4Aqx01edDNplkd9gLNhC7eUa3t2BSdOG0XkjmtFH35jACYJPmkMQf7L9QMCK2WIIGsVDr2IVvjHC0khC+EaEVPiojs1+rVfV8IXoAQRdsIh5j9PPRt5GKCR18SccoiXhL4mKWwWEKoCHt+ZzBVICxvczcFFScTeYgeEXgz4vcp/f+JLn0ubM/miSe7IFsxDx0J26nnWl4P5yGeCxRrKf7cufV620jg6BYLk4x8kae/52o5OeZ/C2UCSJPCClDlTupVkdg0XFQ7DTVE4CTV6LJ9u7o0+ejk8Hw4NP+P0E0UB+TRamcb0sNQLMEp9uTWHoSBrtaTXYFl5i7ypiN7Eg0bOgEtfov+78NwB9DndrA0BsbQH44+CjFt5p2OGe7qLJrp+x3qRnmMwwqe94MuX6aFAVqTA8EKYlLfkn2lonz0sL3w2QKBhTryGoxDsewsUM/81gT8+eKb8gxoqESISDQDIxxRMhdLDon6Gd1BthruXSVk1iTT/KGO6yfpMpYr2ZUnE+uNCtQZSHhaPu/Oj2HQl8wk46QMC9PwxwGGG5vBztITY0BtIX2Zz0jVKyNsXhiusk822o3hI/DN7oPM8ZdnpQxUHk6L3WgXEbYAHov0RtD0gFKjNzRXj0M97MZgmva28piJvJU4gXqnB88SVcKhOLgGTKHQoDd5xqtZYukNJmceIz1u0o/KVgAwaYBSjg3XrJQTBFfso3HuPUyWkiG6tpDhSbhBYezPANzu3j6jFFygIO+vZSErj6xwS6zJCInHv6SD9+aEYv+Ed6GbSPl5ONI34Fe5IL7t2FO2pFOMh9PMRsYZqxCqDKsxe8V6WW0QW4IQ8Q+wU1CEguz25XMA/05OOLB+4BbEdHKLq5iBKbTRsgxFnpPIq+4TqZ0dhsJTckM9eC7BBZ9oHEex8NiFo6MU9/58OXjx+GnwckJ6laOXSfj4eUkTG8UN4B/A4NutKKBZUznLpyVmB1RbDe7QdUFoI6TqzkYd16oGa4xUIqIZFT+E4krcN4w69y5HwObYL6OLTEKlsvZw3kEvXhEJ8na1aZUESnjQJEQgsr5E1Qt7GJsVa8exkI586N5Dudaf1wAd1wVBAkC4MFhKe7VW0BmDRIrUJvxB40bjDUW1utqRNYM+vYYBI1V3LN1UI2ms6fpKin2MJ8O9aTJeDwHp7NQi3+HGMwhxgzEHw9o/AGoHph9IB5lsJB7AdbEZjgN/8pS8Crm9x1MLiG3zVMQz2SCCjboLjWK+rACBsQ8RzO/iv8EnDpSItA2DgZOMyrGWJf2bM6AZ1G7kg1wbGTcBBQW0DOEOYDdC+FwUrojPoCMYYjRTGCb2XWQxnk6J8tRglMJHmUxr7MJeJ0ZQAgCANqlI/ZLmdY3M/4SDGNp2+JCDcJIJ5CJE9aVbageKrm1ZixsJWveelWGqhnRqBi7QCYie8QqwytTrCoLTY4+jhqq/OijwCqIiUFmMLvryVzMjdkOTWtzME6FDMyZDDgw+PRXnGdF4H49E92LDccV+ExRn8AV3UVvGwyYsBgliXqHQYLXF532Ygd8TVVFcouFJDvCu8M0bRVosH1HL4GhBt/Rsz+2nGpanMyfUQ1FRWD21HTNDlsHd8ksht+gG+lxGt7EZhKT386Bq8JoCrozuboCBiF5KtnmBkbzphj0CWQKgaSEdL60URp50acSsLANzYSlFUbRsMyGY4D68hvjqKVKaK4cPdUWh6lkcZm5Vx10OrUjvqQ8HeXtlxQogYOKYZDRWbDgKMdE7zoZUIXDtGD3V++bXTgqc8tLBhp81+mLZwG/dc3hb80J0vhOBYqwrGqljWRjett4bTwa/lIUxtMsBVN8koVRpdZy4uakVpWAu0tWDDlyaMa83z/dH74/OB68Oz06PhhwVqKZU/alR8OWJBjvGHn4Yb73w1Wjh8ypH/3rEMuuiIbAWUMwRtEPrk8mLRKCtkA3omxCKvNSPKpjRDfn0xC2u/v6taVMa5mGMjE7Gbw7HpwyQjK3JuyvtHjQsXVmCyupeCOUv0hlOZ54I9iWA0L7oCzTeOLncAJmU5/OA9o1tTDhQpEw9WY1NaiiGLgiG/8YtXFd7QvAoxlHiu9LSYCF6QL+4G8sfcp+Yg+AF10De5VI5HloFmuzBy2fcSQqUTzFvULBLFV4Rdxab4Us8qGNrGk8mnlAtaOol3Se8m8YiGbEwboLk7KyFg3/U0VGTgbHeFqdyHQM0rWS5VXb2gdhyG7j/MEjfYMJdOBLj3QZvWEPUWoZWcHXLDuslZKcHH05fjcwqysqRwwhApavoFIgcmZYJXqRhC29ZNuudpFfemjlL+uWcz0LohbRec264FfHbpMcMgexUtFhuiPSTTV3oqlJngKkbuwb4QRpeNRcSPmqJruLxjb73MlfkjRT0ktGWYTBHLapWQhwmHQ4msyBMDmio4nNhawrxJYSvNqgHPP1hFquLGYQSiYYAtc1gtP4RAcX/mIyUnZUbHfZ8ZLzMMOwFcnzVN45U15pFKpMAMcVrZkYnV+j2miIugggxNLbcaICF7Yjp6z5OADDVlfm9oxgupRanIk3VWVbv9+T2MhEioizWIUYka2jupSYgY7R2yiLMMyBUvKx5IlsOTT4YMcwiGg7i8+DwfHJDz+IjSVK6bOg8Y4E31yWZlO7xkkiXK4QZm5JlxdWNNSmZLU8TVVn7J7vb/qC+VimqDUro/ponEfMzKCqZyEgC8o6Epsym0ZA0Qo69h04hJgwcwiBq2IgmG72PNQJGLmLYgyVncJDnMKusx2GJ5L0DZSTdHg0/DjYf48TqYRQy+s9UqzUXdl+g/GRO9HZCGxMIG1ebJxfVnHt80vbMsTBJLPOvahAvpnkl0Ijd5qehjr1ZfvH8id4Tmp5/xnZ1RqNx4MiN5tnlF/9eHRy6gGDqOI5XkeaMKaGU7tcX3p1o1vaxEcDjyuzK4SNOtrPwj0vK7jPfzs/eeFydfAmNKVVjnHOcSbDsqiC/1imoNjoCQ4i11GBH6I+UC7XWlJWFKuRSGiOlzUhhnKREd+7NHhaEoe/H50CixKt2Q6QgwWSz1ng8D3PlNBlR7xDLgMDvmAPHtT/pnh/eCLwVAdCYFwCS186JkzNA4uLflw4unEbwWeL0LEO3BMKZmNWhD0JiV7HJY1S44OmLpVRp9oJTIuEXDifjQlmPkdcWTVgqhoKQFEI+VYgeangxNClwb9FtQ3YCLwpSSs3sC0ulPJWCEk/H1fGogsVaADCgfh2xAECha7SJCvKvZW8fzwBjeRx2rUgmFW9apWGwgpVrpXaJNrfZfMJlpJhkQrVjyouylI1RBKyIxwGUzuWtfW4CInLmJAegbNBYZcz4RB5ArFx9gyUybm4wKS5kk0pDdjFNqXCrlXckmhm6eShvtGb4vJBJFHHXrM/cvzfVlQ15lc7pFQKttVqcBVpqDZmGj5w0nua5bFkbCAXcye4rvV9A7pjRTUKRARwCJnwoxAdYFLBSOQFORwBhSl4Sc5IIGtbfgCTOBk/bCyrYiI+X40D1xChMQalLPpXIamcGlNH43ZRJzxsN06PPh+8G9J2AQM3L6twv0r/gmHmLP73y9Hxl09ed9luK32l1jGgqR9yZqa8yny67EGticL7Q4Wgntvr+t01/2GhobV+enDSihI9KHJ/6ims58+fyGZH8+nMwxC/50kIqgR3BPseUUCGC7J53kfpv2YD4X4Y7J9+OR4MH5mujxUwB5G9x/UpxpGBZYEmC3DKRRV2MUAsfB71w0y5p396VNomh2J0fDLh0givbvBJvyfNwIsdA+vUjsUVMVmb6qOD8Osp9t0TP9Ep2Pop6Gx8CNGZgVet3nnx2DqPXrQ7G6DMwFLvqGWC8367jZl0OuKEl8vzD+HZozInzliW4U2MAeg7KnNHZUWgbYq76wQ0Jl+IyjIBKGgdtqc1FcuKTOSinbzbRdtUJozA/dCCberKJ3LsoAhbbDvp1Isc0ZZFGXredanjynJcaONPmrNkRJrsKgEB4TMNWO2nAxRTuVMaLc7pqrZaWSOFxerNGu8RnQOIrUwKg5p59+vg0z4f5EqbrZ61lNGuTVrnHDmdx8wnHDkrZrwqPuzp5JAgfp3POrMM9vAhQAMY2Ig4VU2JtNC8d/8BKWnCaleRKS7pa7i+BVt6INgzkO1ZnoGJMy3Mwh+Sre9mk78V2gBtTUthjEea8BI/z1NgtetWJ/VX2chVQ1FNrW1FDUUKBg0nbhklWLPmZXN0hgiZoo5Q77G0m3S/IsGLwGYwRMtZ8Fz/+MeGg4bsElhbGqbcID11SSA1Q+2MrFiKIKg66VoDDROnM41YA2cK9LFU35ha2IBL5c32b8ZMG9RkeusyBdMOl5EuHtnMTZsBUNIFQBVjXeDMLPCzWWleqalKDhxsrzx3eRMDX1IAGbNqSZpQaL16O4qqB32HlPUQLE5JvqQ0q0EqJHDCcVyCnpSXk2wdpK6mpF/IRSPkOnzwHRVc/j9br9iofRD1oprOw3SC0dfGrY/VTooazRoZzK+vmVLRqrk6BlNFhw0Sc6KgPi0HMsygpQr649ZiQUFHDNIJHEFsBbPhzcW1GOfCd8C+0XyEhhnlYeGcRS3JESU4IbCWDeh6crq/fhHKXjLpkWmw5rZZQyG7qPu0wBUlBpXeiDctxrvMVM32mmpd8DDBQvsJy9n6O/r2sHH9SE1PtRIY8JJz0b0EI5wrfjv4+HFVpVVJ9LU5HXmTorsmZnw/LvhhipbISLgzQG8CkgLml7t6IU2qv2oOQ06MEhBLmgZDVQWinpnHzaR/RQMaKC9eT+OwwFoESjNX0WDxNhAV/VaJVQt9020zFQale2nfG7CeuEZZkd5kVTP1FK0tpOtVnt2NCyPfVsdtNoqNbFwbeGnnlXGzHDeBTucJ1iNWw4rkr9gY5Yt+t93+pAOokt3tirh6fQrDelH1YmnJSTnCMBYeBrHkSWVziXy/um6Nl4Tk9eqRAItYhuQrZjC07CQBjRfs7uibOFV5kC7H4S7bCOk36RLwbOS1NLZwJXL+dwub8GwyDx91lUUd8qvnztoiIq5epBoiMzaEOaxaFZQ0HKnOiDJDRlzpua4jQs+WTsya8PznZ+ZYmB9v4FVMcOqooKmnULF1vaW07VWwi8JuCcav8NmP6hPW7m2bkr4ms7Eq3j7yPl6VXtWLWOvlkWKQ0XXFSbqBC7/XlS8+UWxdHX2V7mqsVY84GhWQIUylq9KMmswGj6ynoVnGR8TirF51VahupEwSndcpEL/5LCAfRJlqlMm0ZMegfutCL1XF200nhW0IHMd343l2KpW1tM0tq2z0cg71MoZWRiotJdOmVKdd3X3ScXzTEK0PlFmTHua4+eqQVhE8Gb3SyxszUgaVVbuZU0XCrhq/WICrp2tcI5TEpJ+KVvweLKtiFM5iBkJVmODNyNbZ172LjfZe6yz0/oIfrT3R/qnV2Wj79nnP3hMLm0J58Ms+79ubwuZrjfj40l76bj350Fb0k4hs2WuXdvHSjG8/t1fH88DFuT2fnduokjbFuV3EcYFPZ86ijzeuNsXygt4jctiwoAuPxRJfIgTcGX9dkLNmgMB1MRr/s7O9UVrmk72LC9+/wgr6s/Nz+8I/P3/uX7ma2gZrM4QqPLd6YycDC+Ldxy8ncG4LBFxx/x7md2QnrWcX/T3vGkyV8vphyRUUfenhrIRL6GS7hpNSH3zVBn+/HpfkXj1MsLIOb7/vKv9fXsJlhQs2u/v1HAs5XOPUpIvwf2RgFoQTUkeXWN9rBIehT7+r0mWKZdd6xpbyUgyjsfb9gbq5aNU4WV/DKvyvintZTdNnBMS5uoPrz1QGiq77CX9NdRJlSteXGtXv2GorG700ZSg9xJhVqMzAVcNUjq4XM5hA6c1sxnCoz3UGiBPFvuvr1+Jm7Wpt3c43nm5SDDQ/FRdoBp1qOfNV7CTmPIo4QVadawVjwSZRwEvpF5D75xSuLq9DvKVVlIXgS4NV4Ae5Cd5m+Y3MQDROovOeb4Ga8x2/I95nKoBGTVkuZAkXR73pYwB+9f2Zyn039TVfr6jfqv4bYTpz683LSopn+nadXddcFFQ3CYEscq1zKkvM4yvMX+dxtCku51hzHBcmCMjb3w2drr8zWLHGynU4yRxLk0MVsdbZtj32ZXa72uhRJUWIw9r+PwgsplznC6vvmDQ436y3jCJAv7Ck66qexZAc2CvwlmGVEEcWty9RueJtXY/G4sul3TZuTOCVaTVBklouqrpet7OBf173+e8u/G1TxqKV0FeN5IC2vK4pH31b5Zsk+nRLGFqyyW2MmSDQ/LIr6n/grPQKjircTuIylbYEChhXm+ui2MhVzgv1sQoquTMsOI5q1a292n0XTB9Qmai+bDMvlkv9SQR5GgnpOPEqq9/Xkok3aSEFwj2OtQ3e6m29brsbVfKRe70I3I74DOdCeIlptjne8xTTeJrlDx23uulcaR9mIyTTfIanJ0+z58mbSksZC5cQ1+xOgqUQHOLVDNN4T2yz/g6SxOYdStByKeDNr8BB70jpqsbPNEnnECi79p5SW3JZH/lr43OIjI9stTFPJcigAlj1wLZ/mW0UMeAewcszsk8ZVlmKLLu0OYIPD+7gHhOIotUFUreNy+ZpJrLUwyMQRA/BYmTVXXq9oOQzle4xyMffvgjWXKTEFfD7KPUvDsiP7sxTbwQKHaRDTgAyBetw6wYe3fKnuqmpXgDWICox/QVFkOuGRu6pXU2nhqiQmV7TWXw+Pnr/5R2YZPzZE8/hlqUxmBNrbYlOX1KmBjVRR54R3GDLy7louzgbmH33vFZFoce/MtDf8QzmfVRQgX5Xl9Ypo1AJBN6q8Nhd7+0RGEvQJ7xQ/RYx9KB2vMG5lPGQrH5JYZ4msjpWfx7i/RRc0ZfMi0UZ4ZfgMGDKVk8k/xrx0440E8SbN8IdHH1wrbMvMOuFtT8GSgXypojsZP0rTMsiaHzvR7eenfCPC+s4xo9c0BTIrfjhF2twH4/wSwOBRzdEi8vE/CpU80MR1iknSHHESTwKet0pMNzZAeN5QZDE0S8PwXQ+KRMPRCzvlHiwlBZg8d/To4bRE0RZpZ6Fl++PxutaKqIwAaBjsJ4AcsA62knFE1TybcFMaRTm0RGHu6R9/kLKhzVIb5M8S6dwMn7AXLdHaMfV2/+GTHVu6EQmH6FdukKvY7Zti0+oTosPWR5Qln0dUT7n8Xq6mHfT/hbQ8sYx1793yPvUcC3sCXhIHurYLEfnFrUqOLfgGHlRDk3k4ZI2RJ/3Mpnhc293p9Pb6XQ7Pb+/je+jeBwC33nycPdmIJkFup4L+xI0ZH1Mf8fvv8JRGPqEpv7r5cXyv+dSDO//Z1L7t1nQ/KrH35JX41rpeoFVjBtO7sKH4rtMCzRZufBtrLl6KbzMHzzlAlT31xqdVj5YVtUmqBsAX6XjHjz5VTHKcON127dPd9G7oWZzb/JwXNJh5Vo6YBC4fdeoznS1obrX3+3uQhtX47jqEiRfY+HrKkYdt8SLCxCESrtrt0/lDl2r/hmwwK1amtc8sCpUFY5QFbOoCppdq5YFc7+fiKtG0E16VY3jyy4ecNTebb/zstvZ+rm4Dvuvtvfird0o3Ol3t0ejlzuj7bg/2t0dxVuve7tbr+J4vBu9jsfj19Hldrcb7u5ujaOtV6+jeOfy9avtfi+OxprKKqJsYqRqWC2Z0g9cXaxQ+ygE6FgksdhyLTToYRcJy34nvqfbZh266AaM61pUj6g69FY68IZucvPWE808i6yA/MZc0Hfr6amw1bW4Ripw4ScK0/8D3y2XQ7tZAAA=
+  content: |
+    start_mkfs() {
+      volume_serial "$1" > "$MKFS_MARKER" || true
+      sync
+    }
+    MKFS_MARKER=/etc/kafka-node/formatting
+    was_mkfs_interrupted() {
+      local serial
+      serial=$(volume_serial "$1") || return
+      grep -qsx "$serial" "$MKFS_MARKER" && [ "$(read_hex "$1" 126 1)" = 01 ]
+    }
+    read_hex() {
+      od -An -tx1 -j "$2" -N "$3" "$1" | tr -d ' '
+    }
+    find_by_uuid() {
+      local disks
+      disks=$(blkid -c /dev/null -t UUID="${VOLUME_UUID-none}" -o device) || [ $? = 2 ] || exit
+      if (($(wc -w <<< "$disks") > 1)); then
+        fail "several disks have this broker's UUID. Detach the copy and reboot: $(lsblk -dno NAME,SERIAL $disks | xargs)"
+      fi
+      echo "$disks"
+    }
+    find_by_name() {
+      local disk
+      if readlink -e "${DEVICE/sd/xvd}"; then
+        return
+      fi
+      for disk in /dev/nvme*n1; do
+        if [ "$(device_name "$disk")" = "${DEVICE#/dev/}" ]; then
+          echo "$disk"
+          return
+        fi
+      done
+      return 1
+    }
+    device_name() {
+      nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 ' | cut -d / -f 3
+    }
+    device_names() {
+      local disk
+      for disk in /dev/nvme*n1; do
+        device_name "$disk"
+      done
+      ls /dev/xvd?
+    } 2> /dev/null
+    volume_serial() {
+      lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'
+    }
+    check_disks_readable() {
+      local disks disk uuid
+      disks=$(lsblk -dnpo NAME -I 259,202)
+      for disk in $disks; do
+        if ! uuid=$(read_hex "$disk" 32 16) || [ "$uuid" = "${VOLUME_UUID//-/}" ]; then
+          fail "$disk is unreadable. Repair or detach it."
+        fi
+      done
+    }
+    read_samples() {
+      local sectors blocks block
+      sectors=$(blockdev --getsz "$1") || return
+      blocks=$((sectors / 32))
+      dd if="$1" bs=16K count=512 status=none || return
+      dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
+      for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
+        dd if="$1" bs=16K skip="$block" count=1 status=none || return
+      done
+    }
+    is_volume_mounted() {
+      mountpoint -q "$MOUNT" && [ "$(findmnt -no UUID "$MOUNT")" = "${VOLUME_UUID-none}" ]
+    }
+    check_file_system() {
+      if findmnt "$MOUNT" > /dev/null && ! ls "$MOUNT" > /dev/null; then
+        fail "the file system at $MOUNT has failed. Reboot the instance."
+      fi
+    }
+    lock_mount_point() {
+      mkdir -p "$MOUNT"
+      [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them elsewhere."
+      chattr +i "$MOUNT" || true
+    }
+    RUN=/run/kafka-node
+    STATES=$RUN/steps
+    boot_until_done() {
+      local delay=30
+      sync
+      systemctl --no-block start kafka-room
+      exec 9> $RUN/runner.lock
+      if flock -n 9; then
+        rm -rf $STATES
+      else
+        flock 9
+      fi
+      trap 'exit 1' TERM
+      until run_steps; do
+        rm $RUN/back-off 2> /dev/null || delay=30
+        sleep $delay
+        delay=$((delay < 480 ? delay * 2 : delay))
+      done
+    }
+    boot_once() {
+      systemctl stop kafka-node-boot
+      exec 9> $RUN/runner.lock
+      flock 9
+      systemctl start kafka-node kafka-node-boot
+      rm -rf $STATES
+      run_steps
+    }
+    run_steps() {
+      local step status=0
+      mkdir -p $STATES
+      for step in $STEPS; do
+        . /etc/kafka-node/node.env
+        if is_pending "$step" && ! run_step "$step"; then
+          status=1
+          is_optional "$step" || break
+        fi
+      done
+      return $status
+    }
+    is_pending() {
+      has_word "$STEPS" "$1" && ! { is_done start && is_done "$1"; }
+    }
+    is_done() {
+      grep -qsx 'done' "$STATES/$1"
+    }
+    is_optional() {
+      has_word "${OPTIONAL_STEPS-}" "$1"
+    }
+    run_step() {
+      local state=failed error file=$STATES/$1
+      if [ ! -e "$file" ]; then
+        echo running > "$file"
+      fi
+      if IN_RUNNER=yes "$0" "$1" 2>&1 | tee "$file.log"; then
+        echo 'done' > "$file"
+        return
+      fi
+      error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
+      if is_optional "$1"; then
+        state=optional
+      fi
+      echo "$state: $error" > "$file"
+      log "step $1 failed: $error"
+      return 1
+    }
+    list_steps() {
+      local step
+      for step in $STEPS; do
+        if [ -e "$STATES/$step" ]; then
+          echo "$step:$(< "$STATES/$step")"
+        fi
+      done
+    }
+    export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
+    log() {
+      echo "kafka-node: $*" >&2
+    }
+    fail() {
+      log "$@"
+      exit 1
+    }
+    has_word() {
+      [[ " $1 " = *" $2 "* ]]
+    }
+    has_command() {
+      type "$@" &> /dev/null
+    }
+    retry() {
+      local deadline=$((SECONDS + $1))
+      until "${@:2}"; do
+        ((SECONDS < deadline)) || return
+        sleep 3
+      done
+    }
+    back_off() {
+      touch $RUN/back-off
+      return 1
+    }
+    connect() {
+      "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
+    }
+    main() {
+      [ $EUID = 0 ] || fail "run this with sudo."
+      install -dm 700 $RUN
+      case ${1-} in
+        boot) boot_once ;;
+        service) boot_until_done ;;
+        stop) stop_node ;;
+        status) show_status "${2-}" ;;
+        tool) run_tool "${@:2}" ;;
+        compose | check_volume | stop_containers | stop_at_shutdown | watch_volume) "$@" ;;
+        *) call_step "$@" ;;
+      esac
+    }
+    call_step() {
+      if ! has_command "step_${1-}"; then
+        echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
+        exit 64
+      fi
+      if ! has_word 'start services' "$1"; then
+        exec 8> "$RUN/$1.lock"
+        flock 8
+      fi
+      echo "kafka-node: $1"
+      "step_$1" "${@:2}"
+    }
+    watch_volume() {
+      while sleep 3; do
+        "$0" room > /dev/null || true
+      done
+    }
+    ask_brokers() {
+      tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null
+    }
+    list_brokers() {
+      local ids
+      ids=$(echo "${1-$(ask_brokers)}" | sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
+      echo "$ids"
+      [[ " $ids " = *" ${BROKER_ID:-none} "* ]]
+    }
+    count_under_replicated() {
+      awk -F'\t' '
+        /Partition: / {
+          all++
+          replicas = split($5, ids, ",")
+          in_sync = split(substr($6, 6), ids, ",")
+          if ($4 !~ /Leader: [0-9]/) offline++
+          else if (in_sync < replicas) lagging++
+        }
+        END {
+          if (offline) print offline " of " all " partitions have no leader"
+          if (lagging) print lagging " of " all " partitions are under-replicated"
+        }'
+    }
+    topics() {
+      tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"
+    }
+    tool() {
+      local tty=''
+      require_docker
+      if [ -t 0 ] && [ -t 1 ]; then
+        tty=-t
+      fi
+      ${IN_CONTAINER-docker exec -i $tty broker} sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
+    }
+    is_docker_active() {
+      systemctl -q is-active docker
+    }
+    require_docker() {
+      is_docker_active || fail "Docker is not running. For the cause, run: journalctl -u docker"
+    }
+    check_quorum() {
+      tool timeout 50 kafka-metadata-quorum --bootstrap-server $BOOTSTRAP describe --replication 2> /dev/null | awk '
+        $NF == "Leader" { now = $(NF - 1) }
+        $NF == "Follower" && now - $(NF - 1) > 15000 { print "controller " $1 " is not in a quorum" }' |
+        sed "s/controller $BROKER_ID /this broker /; s/controller $((BROKER_ID + 10000)) /this controller /" ||
+        echo "the quorum did not respond in time"
+    }
+    start_docker() {
+      local name plugins=/usr/local/lib/docker/cli-plugins
+      sysctl -qw vm.max_map_count=1048576 || true
+      systemctl enable --now docker
+      if ! docker compose version; then
+        mkdir -p $plugins
+        name=$(timeout 5m docker create "$COMPOSE_IMAGE" none) || back_off
+        docker cp "$name:/docker-compose" $plugins
+        docker rm "$name"
+      fi
+    }
+    compose() {
+      require_docker
+      COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"
+    }
+    compose_up() {
+      timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@" || back_off
+    }
+    pull_images() {
+      compose_up --no-start --no-recreate "$@"
+    }
+    start_error() {
+      docker inspect -f '{{.State.Error}}' "$1" 2> /dev/null | grep .
+    }
+    is_running() {
+      is_docker_active && [ "$(docker ps -q -f "name=^$1$")" ]
+    }
+    once() {
+      local marker=$STATES/$1.once
+      if [ -z "${IN_RUNNER-}" ]; then
+        "${@:2}"
+      elif [ ! -e "$marker" ]; then
+        "${@:2}" && touch "$marker"
+      fi
+    }
+    write_immutable() {
+      chattr -f -i "$@" || true
+      cat > "$1"
+      chattr +i "$@" || true
+    }
+    stop_node() {
+      systemctl stop kafka-node
+      stop_containers
+      echo "Stopped until a reboot, or sudo kafka-node boot"
+    }
+    stop_at_shutdown() {
+      if [ "$(systemctl is-system-running)" = stopping ]; then
+        if is_docker_active; then
+          docker stop -t 120 broker || true
+        fi
+        stop_containers
+      fi
+    }
+    stop_containers() {
+      rm -f $RUN/full $RUN/stopped
+      is_docker_active || stop_broker_process "Docker is not running."
+      compose stop
+      rm -f $RUN/full $RUN/stopped
+      flush_volume
+    }
+    stop_broker_process() {
+      local pid
+      for pid in $(pgrep java); do
+        if has_kafka_data "/proc/$pid"; then
+          log "stopping broker: $1"
+          kill "$pid"
+          timeout 120 tail --pid="$pid" -f /dev/null
+          flush_volume
+        fi
+      done
+    }
+    flush_volume() {
+      if mountpoint -q "$MOUNT"; then
+        sync -f "$MOUNT"
+      fi
+    }
+    check_volume() {
+      pgrep containerd-shim || find_by_uuid
+      if is_volume_mounted; then
+        has_free_space || fail "$FULL_MESSAGE"
+        repair_time_indexes
+        lock_if_blank
+      fi
+    }
+    repair_time_indexes() {
+      local segments
+      if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
+        return
+      fi
+      segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data."
+      if [ -z "$segments" ] || is_kafka_data_in_use; then
+        return
+      fi
+      log "deleting the indexes of $(wc -l <<< "$segments") segments, which Kafka will rebuild."
+      xargs -d '\n' printf '%s.index\0' <<< "$segments" | xargs -0 rm -f
+      xargs -d '\n' printf '%s.timeindex\0' <<< "$segments" | xargs -0 rm -f
+    }
+    list_damaged_segments() {
+      local files
+      files=$(find "$MOUNT/kafka-data" -name '*.timeindex' -size +11c) || return
+      [ "$files" ] || return 0
+      xargs -d '\n' -n 100 -P 16 tail -qc 12 <<< "$files" > /dev/null || return
+      xargs -d '\n' tail -qc 12 <<< "$files" | od -An -v -tx4 -w12 | paste - <(echo "$files") |
+        sed -En 's/^( \w+)? 0{8} [^\t]*\t(.*)\.timeindex$/\2/p'
+    }
+    is_kafka_data_in_use() {
+      local process
+      for process in /proc/[0-9]*; do
+        if has_kafka_data "$process"; then
+          return
+        fi
+      done
+      return 1
+    }
+    has_kafka_data() {
+      [ "$1/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]
+    }
+    has_data() {
+      [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
+    }
+    instance_metadata() {
+      query_metadata "$1" || fail "the instance metadata service did not return $1."
+    }
+    query_metadata() {
+      local url=http://169.254.169.254/latest token
+      token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token) || return 1
+      curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1"
+    }
+    group_state() {
+      local state
+      state=$(query_metadata autoscaling/target-lifecycle-state) || [ $? = 22 ] || return
+      echo "${state#Detached}"
+    }
+    warn_of_group() {
+      if [ "$(group_state)" ]; then
+        echo "warning: this instance is in an Auto Scaling group, and a replacement would not get its data volume."
+      fi
+    }
+    step_packages() {
+      if has_command apt-get; then
+        dpkg --configure -a || true
+        if has_command chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+          return
+        fi
+        timeout 5m apt-get -qq update
+        apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || has_command chattr git mkfs.xfs nvme
+        has_command dockerd || apt-get -qy install docker.io
+        has_command docker || apt-get -qy install docker-cli
+      elif ! has_command chattr cmp dockerd git mkfs.xfs nvme; then
+        yum_install diffutils docker e2fsprogs git nvme-cli xfsprogs
+      fi
+    }
+    yum_install() {
+      yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"
+    }
+    step_secrets() {
+      local name file=$MOUNT/.kafka-node
+      umask 077
+      touch "$file"
+      for name in $SECRETS; do
+        grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
+      done
+      sync "$file"
+      has_word "$STEPS" metadata || write_env ''
+    }
+    write_env() {
+      local text file=${COMPOSE_FILE%/*}/.env
+      text=$(cat "$MOUNT/.kafka-node" && echo "$1")
+      if ! echo "$text" | cmp -s "$file"; then
+        umask 077
+        echo "$text" > "$file.new"
+        mv "$file.new" "$file"
+      fi
+    }
+    volume_id() {
+      volume_serial "$(findmnt -no SOURCE "$MOUNT")" || true
+    }
+    has_own_data() {
+      has_data && ! grep -qsv "$(volume_id)" "$MOUNT/.volume-id"
+    }
+    lock_if_blank() {
+      if ! has_own_data; then
+        step_directories
+        rm -f "$MOUNT/kafka-data/.lock"
+        chattr +i "$MOUNT/kafka-data"
+      fi
+    }
+    wait_if_blank() {
+      local name
+      if ! has_own_data; then
+        lock_if_blank
+        pull_images broker
+        docker stop broker
+        for name in ${BROKER_SERVICES/broker/}; do
+          once "$name" compose_up "$name"
+        done
+        wait_for_cluster
+      fi
+      volume_id > "$MOUNT/.volume-id"
+      sync "$MOUNT/.volume-id"
+      chattr -i "$MOUNT/kafka-data"
+    }
+    wait_for_cluster() {
+      local brokers='' partitions='' others=''
+      if has_data; then
+        { is_peer_listening && find_brokers; } || fail_as_lone_copy
+      else
+        retry 60 find_cluster || find_brokers || fail_as_waiting
+      fi
+      if [ "$brokers" ]; then
+        retry 30 check_partitions || fail_as_blank
+        sleep 3
+        check_partitions || fail_as_blank
+      fi
+    }
+    find_cluster() {
+      { is_peer_listening && find_brokers; } || is_new_cluster
+    }
+    is_peer_listening() {
+      [ "$(list_unreachable "${PEERS%% *}")" != "${PEERS%% *}" ]
+    }
+    find_brokers() {
+      brokers=$(ask_peers list_brokers) || [ "$brokers" ]
+    }
+    list_unreachable() {
+      local name
+      for name in ${1//,/ }; do
+        connect "$name" true || echo "$name"
+      done | paste -sd ,
+    }
+    ask_peers() {
+      BOOTSTRAP=$PEERS IN_CONTAINER='compose run --rm --no-deps -T --entrypoint env broker' "$@"
+    }
+    NO_LEADER='Leader: (-1|none)'
+    check_partitions() {
+      local has_this="[0-9,]*\b$BROKER_ID\b"
+      partitions=$(ask_peers topics --describe) || return
+      others=$(list_other_replicas "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" "${LOST-}")
+      [ -z "$others" ] || has_own_data
+    }
+    list_other_replicas() {
+      local name
+      for name in $(sed -En "$1" <<< "$partitions" | grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
+        has_word "$BROKER_ID $2" "$name" || echo "$name"
+      done | xargs
+    }
+    list_awaited() {
+      list_other_replicas "/$NO_LEADER/p" "${LOST-} $brokers"
+    }
+    fail_as_lone_copy() {
+      fail "this broker has a copy of its volume, and no other broker responds. Start the other brokers." \
+        "Only if you are restoring all of them from one backup, run: sudo rm $MOUNT/.volume-id"
+    }
+    fail_as_waiting() {
+      local down
+      down=$(list_unreachable "${PEER_VOTERS-}")
+      fail "waiting for ${down:-${PEERS%% *}}. Check its instance, DNS record and port."
+    }
+    fail_as_blank() {
+      local state='no data' advice='Start the other brokers.'
+      [ "$others" ] || fail_as_waiting
+      if has_data; then
+        state='a copy of its volume'
+      fi
+      if find_brokers && [[ ! -v LOST && $partitions =~ $NO_LEADER && -z $(list_awaited) ]]; then
+        advice='Attach its own volume instead. If it is lost: sudo kafka-node elect-leaders'
+      fi
+      fail "this broker has $state, and would erase the replicas on broker $others. $advice"
+    }
+    step_elect-leaders() {
+      local brokers partitions down
+      export LOST=$*
+      if [[ $LOST = *[!0-9\ ]* ]] || has_word "$LOST" "$BROKER_ID"; then
+        fail "name only other brokers, by id."
+      fi
+      if find_brokers; then
+        partitions=$(ask_peers topics --describe)
+        down=$(list_awaited)
+        [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
+        ask_peers elect_unclean
+      fi
+      STEPS=${STEPS%verify*} boot_once
+    }
+    is_new_cluster() {
+      local found
+      found=$(list_metadata) || return
+      [[ $found != *TOPIC_* ]] && (($(wc -w <<< "$found ${LOST-}") > ${QUORUM-0}))
+    }
+    list_metadata() {
+      local IN_CONTAINER='docker exec controller' file=/var/lib/kafka/data/__cluster_metadata-0/00000000000000000000.log
+      docker exec controller test -s $file 2> /dev/null &&
+        tool timeout 50 kafka-dump-log --cluster-metadata-decoder --files $file |
+        grep -oE 'FEATURE_|TOPIC_|controllerId":[0-9]*' | sort -u
+    }
+    elect_unclean() {
+      run_tool kafka-leader-election --election-type unclean --all-topic-partitions || true
+    }
+    note_few_replicas() {
+      topics --describe 2> /dev/null | grep -oP '^Topic: ?\K\S+(?=.*Factor: ?(1\s|(\d+).*insync.replicas=\2))' |
+        xargs -r echo "note: a restart takes down these topics, which have too few replicas:"
+    }
+    step_verify() {
+      retry 90 is_broker_up || fail "this broker did not respond in time. $(check_container broker)"
+    }
+    is_broker_up() {
+      require_docker
+      connect "${BOOTSTRAP%% *}" true docker exec broker && list_brokers
+    }
+    step_schemas() {
+      retry 90 create_schemas &> /dev/null || create_schemas || fail "could not create ${SCHEMAS%% *}. Start the other brokers."
+    }
+    create_schemas() {
+      topics --create --topic $SCHEMAS --partitions 1 --config cleanup.policy=compact || topics --list | grep -xF "${SCHEMAS%% *}"
+    }
+    step_services() {
+      local names name output problems=''
+      require_kafka
+      if [ -z "${IN_RUNNER-}" ]; then
+        compose_up $BROKER_SERVICES
+      fi
+      names=$(compose config --services)
+      for name in $names; do
+        if has_word "$BROKER_SERVICES" "$name"; then
+          continue
+        fi
+        output=$(once "$name" start_companion "$name" 2>&1) || problems+=" $name (${output##*$'\n'})"
+        echo "$output"
+      done
+      [ -z "$problems" ] || fail "could not start$problems"
+    }
+    start_companion() {
+      pull_images "$1" || return
+      require_kafka
+      compose_up "$1"
+    }
+    require_kafka() {
+      local name
+      for name in $BROKER_SERVICES; do
+        is_running "$name" || fail "$name is not running. To start it, run: sudo kafka-node boot"
+      done
+    }
+    FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
+    STALL_MESSAGE="$MOUNT is stalled. Check the status of its EBS volume."
+    step_room() {
+      rm -f $RUN/stalled
+      if read -rt 60 < <(write_to_volume > /dev/null || true); (($? > 128)); then
+        touch $RUN/stalled
+        stop_for_volume "$STALL_MESSAGE" KILL $BROKER_SERVICES
+        return
+      fi
+      is_volume_mounted || return 0
+      has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
+      if has_free_space; then
+        rm -f $RUN/full
+        restart_stopped
+        restart_failed
+        return
+      fi
+      touch $RUN/full
+      if (($(measure avail "$MOUNT") >= 8)); then
+        stop_for_volume "$FULL_MESSAGE" TERM broker
+      else
+        stop_for_volume "$FULL_MESSAGE" KILL $BROKER_SERVICES
+      fi
+    }
+    write_to_volume() {
+      is_volume_mounted || return
+      xfs_growfs "$MOUNT"
+      if (($(measure pcent "$MOUNT") < 85)); then
+        fallocate -l $(($(measure size "$MOUNT") / 20))M "$MOUNT/reserve"
+      fi
+      touch "$MOUNT"
+      sync -d "$MOUNT"
+      if [ -e $RUN/full ]; then
+        flush_volume
+      fi
+    }
+    measure() {
+      df -m --output="$1" "$2" | tail -n 1 | tr -dc 0-9
+    }
+    has_free_space() {
+      local limit=98
+      if [ -e $RUN/full ]; then
+        limit=96
+      fi
+      (($(measure pcent "$MOUNT") <= limit))
+    }
+    stop_for_volume() {
+      local name
+      is_docker_active || stop_broker_process "$1"
+      for name in "${@:3}"; do
+        if is_running "$name"; then
+          log "stopping $name: $1"
+          echo "$name" >> $RUN/stopped
+          docker kill -s "$2" "$name" &
+        fi
+      done
+      wait
+    }
+    restart_stopped() {
+      local name
+      for name in $BROKER_SERVICES; do
+        if grep -qsx "$name" $RUN/stopped; then
+          log "starting $name: $MOUNT works again."
+          docker restart "$name"
+          sed -i "/$name/d" $RUN/stopped
+        fi
+      done
+    }
+    restart_failed() {
+      local name
+      if (($(measure avail /) < 64)); then
+        touch $RUN/root-full
+      elif [ -e $RUN/root-full ] && is_docker_active && systemctl -q is-active kafka-node; then
+        rm $RUN/root-full
+        for name in $(docker ps -a -q); do
+          if start_error "$name"; then
+            docker restart "$name" || true
+          fi
+        done
+      fi
+    }
+    show_status() {
+      local replies brokers is_up=true problems text
+      replies=$(ask_brokers) || true
+      brokers=$(list_brokers "$replies") || is_up=false
+      problems=$(find_problems $is_up "$replies" 2>&1) || true
+      text=$(print_status "$brokers" "$problems" 2>&1) || true
+      if [ "$1" = --json ]; then
+        print_json $is_up "$brokers" "$text"
+      else
+        echo "$text"
+      fi
+      [ -z "$problems" ]
+    }
+    print_json() {
+      local steps text
+      steps=$(list_steps | escape_json | sed -E 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/' | paste -sd ,)
+      text=$(echo "$3" | escape_json | sed 's/.*/"&"/' | paste -sd ,)
+      echo "{\"up\": $1, \"sees\": [${2// /, }], \"steps\": {$steps}, \"text\": [$text]}"
+    }
+    escape_json() {
+      sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g'
+    }
+    print_status() {
+      echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${1:-none}"
+      echo "${2:-healthy}"
+      warn_of_group
+      [ "$2" ] || note_few_replicas
+      df -h / "$MOUNT"
+      list_steps
+      if is_docker_active; then
+        docker ps -a
+        docker logs -n 99 broker 2>&1 | grep -v $'^\tat ' | tail -n 9
+      fi
+      journalctl -b -t kafka-node -n 20
+    }
+    find_problems() {
+      local names name
+      [ ! -e $RUN/stalled ] || fail "$STALL_MESSAGE"
+      list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
+      check_usage /
+      check_file_system
+      if ! mountpoint -q "$MOUNT"; then
+        echo "$MOUNT is not mounted yet."
+        return
+      fi
+      has_free_space || echo "$FULL_MESSAGE"
+      check_usage "$MOUNT"
+      require_docker
+      check_host_name
+      names=$(compose config --services 2> /dev/null) || echo "services are unknown, because Compose rejects $COMPOSE_FILE."
+      for name in $names; do
+        check_container "$name"
+      done
+      has_free_space || return
+      check_kafka "$@" | sed -E '
+        s/^this ([a-z]*).*/&. If that lasts while the other nodes work: sudo docker restart \1/
+        t
+        s/$/. Do not restart or replace this node./'
+    }
+    check_kafka() {
+      if [ "$1" = false ]; then
+        echo "this broker did not respond in time"
+        return
+      fi
+      check_quorum
+      echo "$2" | sed -En 's/.*\(id: ([0-9]*) .*-> ERROR.*/broker \1 is registered, but does not respond/p'
+      topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown, because kafka-topics failed"
+    }
+    check_usage() {
+      if (($(measure pcent "$1") >= 90)); then
+        echo "$1 is $(measure pcent "$1")% used. Enlarge the volume."
+      fi
+    }
+    check_host_name() {
+      local address
+      read -r address _ < <(getent ahostsv4 "${NAME-localhost}") || true
+      case $address in
+        '' | 10.* | 172.* | 192.*)
+          [[ $(ip -o address) = *" $address/"* ]] || echo "$NAME resolves to ${address:-nothing}, not this instance."
+          ;;
+      esac
+    }
+    check_container() {
+      local status
+      status=$(start_error "$1" || docker ps -a -f "name=^$1$" --format '{{.Status}}')
+      if is_healthy "$1" "$status"; then
+        return
+      fi
+      if [[ $status = 'Restarting (137)'* ]]; then
+        status+='. Probably out of memory.'
+      fi
+      echo "container $1 is not up: ${status:-missing}"
+    }
+    is_healthy() {
+      local restarts policy
+      read -r restarts policy < <(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)
+      case $2 in
+        *Paused* | *unhealthy*) false ;;
+        Up*second*) [ "$restarts" = 0 ] ;;
+        Up*) true ;;
+        'Exited (0)'*) has_word 'no on-failure' "$policy" ;;
+        *) false ;;
+      esac
+    }
+    run_tool() {
+      local option=--bootstrap-server words=1
+      case ${1-} in
+        kafka-run-class) option='' ;;
+        kafka-*s | kafka-*-quorum | kafka-console-consumer | kafka-leader-election) ;;
+        kafka-console-producer) option=${PRODUCER_OPTION-$option} ;;
+        kafka-cluster) words=2 ;;
+        *) option='' ;;
+      esac
+      if [ "$option" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
+        set -- "${@:1:words}" $option $BOOTSTRAP "${@:words + 1}"
+      fi
+      tool "$@"
+    }
 runcmd:
-- kafka-node units
+- systemctl enable kafka-node
+- systemctl try-restart docker
+- systemctl start kafka-node

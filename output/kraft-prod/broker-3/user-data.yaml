@@ -1,7 +1,8 @@
 #cloud-config
 # kafka-cloud-init: broker 3 of kraft-prod, kafka-3.example.internal, launch 067e9f0b
+# In the EC2 console, paste user-data.gz.base64 instead of this file, and select "User data has already been base64 encoded".
+# Not for Auto Scaling groups: a replacement would start without data. See README.md.
 # Troubleshooting: sudo kafka-node status
-# Not for Auto Scaling: a new node has no data. Render with identity: volume and route53: {}.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -74,37 +75,990 @@ write_files:
         restart: unless-stopped
 - path: /etc/kafka-node/node.env
   content: |
+    CLUSTER='kraft-prod'
+    BROKER_ID='3'
+    BOOTSTRAP='localhost:29092'
+    STEPS='packages disk mount directories start verify schemas services checkout'
+    OPTIONAL_STEPS='checkout'
     DEVICE='/dev/sdf'
     VOLUME_UUID='7c3a066e-3e23-e78c-82d1-ff6ea1fbd2df'
     MOUNT='/data'
     FSTAB_OPTIONS='defaults,noatime,nofail'
     OWNER='1000:1000'
+    DATA_DIRECTORIES='controller-data kafka-data'
+    COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
+    COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
+    BROKER_SERVICES='controller broker'
+    SCHEMAS='_schemas --replication-factor 3'
     REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
     COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
     DIRECTORY='cp-all-in-one-community'
+    NAME='kafka-3.example.internal'
+    PEERS='kafka-1.example.internal:29092,kafka-2.example.internal:29092'
+    PEER_VOTERS='kafka-1.example.internal:9093,kafka-2.example.internal:9093'
+    QUORUM='3'
+- path: /etc/systemd/system/kafka-node.service
+  content: |
+    [Unit]
+    After=docker.service
+    Wants=kafka-node-boot.service
+    [Service]
+    RemainAfterExit=yes
+    ExecStop=-/usr/sbin/kafka-node stop_containers
+    TimeoutStopSec=10min
+    [Install]
+    WantedBy=multi-user.target
+- path: /etc/systemd/system/kafka-node-boot.service
+  content: |
+    [Unit]
+    After=kafka-node.service
+    PartOf=kafka-node.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node service
+    RemainAfterExit=yes
+    Restart=on-failure
+    StandardOutput=journal+console
+    EnvironmentFile=-/etc/environment
+- path: /etc/systemd/system/docker.service.d/kafka-node.conf
+  content: |
+    [Unit]
+    RequiresMountsFor=/data
+    [Service]
+    ExecStartPre=/usr/sbin/kafka-node check_volume
+- path: /etc/docker/daemon.json
+  content: |
+    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
     #!/bin/bash
+    # Runs the STEPS of node.env at boot.
     set -euo pipefail
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
+
+    # The steps `disk`, `mount`, `directories` and `checkout` run these commands after their checks.
     make_file_system() {
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
     }
+
     add_to_fstab() {
       local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
       grep -qxF "$line" /etc/fstab || replace_fstab "$line"
     }
+
     set_owner() {
       chown -R "$OWNER" "$1"
     }
+
     check_out_commit() {
       timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
     }
+
+    # Formats the data volume if it is unused.
+    step_disk() {
+      local disk
+      disk=$(find_by_uuid)
+      if [ -z "$disk" ]; then
+        check_disks_readable
+        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
+        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+        format_disk "$disk"
+      elif was_mkfs_interrupted "$disk"; then
+        format_disk "$disk"
+      fi
+      rm -f "$MKFS_MARKER"
+      sync
+    }
+
+    # An unused EBS sector is all zeros, or random if encrypted.
+    is_unused() {
+      local count
+      count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable. Repair or detach it."
+      [ "$count" = 0 ]
+    }
+
+    # od prints each sector as one line of 8-byte words. Random sectors have no word of zeros, and no 8 words of ASCII in a row.
+    list_used_sectors() {
+      local all_zeros='^[ 0]*$' zero_word=' 0{16}' ascii_word=' ([0-7].){8}'
+      od -An -v -tx8 -w512 | sed -En "/$all_zeros/d; /$zero_word|($ascii_word){8}/p"
+    }
+
+    format_disk() {
+      start_mkfs "$1"
+      # Random bytes can look like a signature.
+      wipefs -a "$1"
+      make_file_system "$1"
+      udevadm trigger --settle --name-match="$1"
+    }
+
+    # Mounts the data volume.
+    step_mount() {
+      check_file_system
+      mountpoint -q "$MOUNT" || lock_mount_point
+      add_to_fstab
+      mountpoint -q "$MOUNT" || mount "$MOUNT"
+      is_volume_mounted || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # replace_fstab LINE: replaces the entry for the mount point in one rename, and keeps the original file.
+    replace_fstab() {
+      [ -e /etc/fstab.orig ] || cp /etc/fstab /etc/fstab.orig
+      awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > /etc/fstab.new
+      echo "$1" >> /etc/fstab.new
+      sync
+      mv /etc/fstab.new /etc/fstab
+      systemctl daemon-reload
+    }
+
+    # Creates the data directories.
+    step_directories() {
+      local name
+      for name in $DATA_DIRECTORIES; do
+        mkdir -p "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || set_owner "$MOUNT/$name"
+      done
+    }
+
+    # Starts the broker, unless that could lose records.
+    step_start() {
+      has_free_space || fail "$FULL_MESSAGE"
+      start_docker
+      repair_time_indexes
+      wait_if_blank
+      compose_up $BROKER_SERVICES
+    }
+
+    # Checks out cp-all-in-one and installs our compose file.
+    step_checkout() {
+      local repo=/opt/kafka-node
+      if [ ! -e $repo ]; then
+        rm -rf $repo.new
+        git init -q $repo.new
+        cd $repo.new || exit
+        check_out_commit || back_off || fail "git fetch failed. Check the outbound internet access."
+        sync
+        mv $repo.new $repo
+      fi
+      cd "$repo/$DIRECTORY" || exit
+      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
+      # Compose then uses the original here too, with the same project and variables.
+      if [ ! "$COMPOSE_FILE" -ef docker-compose.yml ]; then
+        write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+      fi
+    }
+
     main "$@"
 - path: /etc/kafka-node/support.sh
-  encoding: gz+b64
-  content: H4sIAAAAAAACA508a1fbxrbf9SsmOmpkE2TZJiFAo7Q0cU65TSAXSM+6C4iXsGRQsSVXknnU+Pz2ux8zo5Fskp7TtRpsaR5779nvvcdFGeblcHozLlptsbBus8l8Gg+LOE/CibCdni3ewp9Pv304GX7aP/5tcGyLx0dR5vPYKh7SkbW0jHeBH5cj/yYc34RemkWxP87yaViWSXpl3YUFbTNM0jLO8/msjCPacpKNYCve0eI/gdNaBaSNG+dxOc9T6yqPZ8L7s7iHNzzEbkL5/Lk4g2etPA6j4XV8z8j0+tui17ZFILo9cQHQq9cEShYJbz8VXnnfE94fMKNvC+8Q/m7ZPB0xF14kXOHC3HGSRsPLh+F8npioRElxU1j0LyByOblJYNmR8KP41k/nkwmsL758OXgf2M7i96OPXz4NhvgVKJbGS9gwEzAyGcWE8JlwfgJo++ICv8X3SWklY9FqOa27kfDuxJs3bwA02gwo9BaQa/8oyus4tcZhAoQr4ts4V0CJ6/A2hrdJIS7z7CbO3YIg6Yj3cRmOrnGiGGWzBxGmEdD6MsvKPeG0JgVgAXinmTjc/zTYPBkcH+x/FLwtEOU+zK+Ktg0EseLRdaYBMmiUhtO4QSNEBMk/SVJYPIZZi/eD3w/eDfwi8u9vo6UtMZGHDqsDP9FUkaSSnrfTeCPt/SiiDJejE2fq0Y4SEptOXK//D5oKpL6QGxhA28ZuERyI/Cp6gIuxMKGCm4sk8kZlDod6qVkECQ8H3uv2X8LXa0ARv271K/Y57wILPYrRvMSvvvDGYqu+QdEk1jdRX4MyQz8peDCQ8ydrKfpvKzasyzpvV52zPGKJEstbJlyYc9b1dkNvfLGBIjC6jkc3QzrtIZ5leDlpHnPBYKOQaKHQG82Yo4R3IPqvdjf73X67hikzkjreZ7RKUBNqQhaJ29uWAmM7OEqeuCFgvu+Zh87y4fBOhZinCv6OOI5nYZILhIPlIik7tuYIqTSKcDqb1M6piEdlloNswdcb+ceSD0kTwHegvvC8q7gs/lrRajwPRrbUSj4g1m5bUSSScUBncVkEve3fQEjnaRm86vVFUYblvAhQeRhLrc4obpIZLi2B88T2y3b7idl4AjQOj+Bld3db7PR2+6AIivhP0RXVKr4AEGAZc13QQG1myvUw2A4NtSUOvacwYFInxVDy6RSHS5tBn2cZmBKwAqj5j74cnlY6H5XOFN8BI+PJ6xHtVa5QavdCc/M4mYBUPBRlPKXNgPHUgnonQ45w12cCBG3dyxqvoXbFxQUvLsJS8BTQy4XAMXGEzIdql/ltiZx1w6gPCV9G/yYC9vRmekvrTHjITyBYYMFMdMlsSFbnvUZZChoqLQiUQmQpaf0c9iSp64hPGRmJeAowjK7BfOfiRVJhp8z/0jr+chj4+Tw1LL51crp/OjgJHHjnA5KzwkJshgB/MhnimZraIZ6ED8FWlz0JJsqoBN0JS3nMfwW6J4LXBxCnVnwfj8TuW0EbwN5pnHdIzvCUaIqXil1lOKbCy8fCYaCseFLEFg/aReqWeTgTLtpU0XPF6eD4k0VwClh3SMATH8MqtNtlOLrxsvG4pkWRHBUekxj0pEPfLX4KkkEfxBvxcqcrfuLBYgMs+h5/RvlmXscNhrABkajM5qB4ahubtoiomqUjpmdFu6LMZqI6Dw/HPU00RQxzfkVwXGBlrQZNNalQLarPpk6E70rCuxXjqumoaWgI6vqT08HnEyJ5RzQ9SfynE6e3eM6gE2ZxGoFXie4fzLZZBtX+6qnkArl7D3VJNiuTLCWPkifC8V2COr9p2nuHZ7EGkrsRWiCqw7ssj2AFgld6hgTAAkHDVSQZ4aF6gIN+FEteT8tB5ce6+MylRZEwPgznsQri5uaLo8+nB0eH+x+HBIa3ZECMY6idQljGAWsYAd43UB2lP6h2Y+/pGfth+K7hHSHXIMHfqtdIMJhzcDgEpjoE3/8hRhXYlfTov33eQ38nVusBw13Z5ooS42rByvEiCEF02JMChjfXgFULwMIt/K8Vf+wJ33fbkjmMQ+6ZTBAH6o3hqdILcHJpT9sAB/YC9xnZyelJ5ayHmZI4SYpyLds/xdxEaaKzoj6zYsMbxYd7TutNc1zb9ETi+1kGjPbr0acBqGLU4e8HvxzsHw4/HB8dng4O36NZpYgrHJUJ6PWP74b7Hz8G7xA9gpd3MynpbAAZnvfReQesJVIoaj/bFitLeKU4kV6fgdVFKqF1hclOX9gb4oLDqzJ/qKl88vdj1Isng3dHh+9PxAuYCkqQVS8w9s97fXT9gVLVmDd6Ztv0mFjhbilqgGlLwXOi/WihLZCKMpnGGTjavVfiMiyu0RW3SSFuvZF6vBzNfGfR8/d8f4kyi2FfzVNmdEfZdApxEWvnh1lMFBHP6wOnYFqZJsIZoOsBkaZphEGOOAC7S8prUcyjDKwsWOMyxMAwmorX3S7paWsUFrEAsLwl8A/p+7bQWl/8+CPGyhwmNiwsvQMz0CZjMCQtTo9QocHD6+xuyF+Q2n3UHPC6zLJJm1QoftLngK8A8VkGwEDAQg4SO2Qoh7i+9CfivFBPQpCH63kZZXcpPLoLy9G1nNNmmsGaG20B/DBR+pofxkWIGQX9Qrlfz4RBfxbKIVGmplDseRFeAf8axgsp84gwPUqEzzzvjyJLLx4lTo+ELIUgnU7n0VmQmPq+8B+XLAXE8dsvpbpjSEgFu6zj5SkUrqltiL92UJegxXV6ZG1taW53Ku1TEztQ3hK1nq3pD+TQp/htU281TkNucQJPZ6AvWbxCGdVvYnCD3NekFm5onhjteXdNXisLG0kmKXp0yETDFyLXUIpjWNwMOc9QSJcGaK3E8VVXbs0jvHCWeLcwEvQz+LDkaxTooHlI4DgXzi9HR6cnp8f7n5uySQrY3IdVTRIVFvwPmkYqVGAYp2XA1F4qW+INUuH63lsxOD4+OvajH0XhdzbOWwlo/BbGuxfArp0N/7znzzBuL1DneqnOfCiVDdvZUhnCR60OF78cH/02OB4evN/jaEOrRwqBQHSjOIfweTZJRqEKccI7cGU/uOcl5pr8z8BqCdouMHT4cjJ58cKSMwrYpoBPZct5tYlobwp70wZjCG4AONb6bTG/BIq2nO1Nsd2uDRyLlvNSPPu38D+Clo3zPUFI+20BXicqXdgMnWeBI9Wyb4Tavy0m4dUVeAcwbGmB0WGpbcnJbTHLMVKTX4Es2Rj+QYVni5lCTCanIGKbEAw2LSEXVkvIr08uEeaxIGp6FTWBozFTAWKQjL7FhzzgO6xHRnBJKxisVpYPgevCefw5T/IYlPAI+Eva+ZL0P0Wm8LmnrTzO8UpUBc4CnCgwc6f7B+BHeTxbkArxEuHAQJmtWwo2Xy69A2cY33/eP/0VYmr8Y4v/2f99f0jOgO3ozzZB7eJkCT65oLjLkL2ChmKBkDopPOkwSGSWDexYNTfWqczce0YC7FwKPol0Hju2jrH/nGf5fPqN05jGZRiFZejxyO8cSxQXozy5jGGYOnjgh0agJlCkXMs5/CCCQNjM6jY47Wl2B0LitOAFpi/AS1djPmSTSXaHo+AAcZhnDHsLLkUXrPVCMqeNujeHGQCbdIck/uD/hYIRscUSNIiFWscufGOGo5WE8I0MrfBRGZnjWq1q5AvRAwi64BPxHGOcj7GNVEwY4Es6RknERxIXswyMKYCGtGc7g6UA43iZuSmpOJvMQfCKwJ8XuU/P/Uly6fNgfzRJPDkC2Yh56E7cTjvT8H44DdEsUa6n+3Ln1etto4KgWC5OMfNGkf+dqOTnmfwslAsiLYSUoSqcVLsjsBg4KHaa6gUgyCvRZXt39Onz0clgePBp/58gGqiPyaNUwbelJqBbgsvtSSw9CYNd7SaHQkjMQ2XORg4kGjZ0gtr9l/3fBhCPoU5tYOiNDSA/HHyU4lstO5yzX1T5tVOOu9QK8xkmlT1vhlw/TYoCNaYHgpTEJT8kf8vEeWnh82EyBQeKdWS1Gadj2Nmhj3msiflzxTcUGNFUiRAQaAbOOCLkLhadE4yzOgMctVy6KkisySdFwx3WT1JlrFczKs8nd5oVqLKQcHT8X52eQ6kvWElnSJiXp2EOE4ywt4MDpKbGBNpCx7OekSrWzlg8McNkXm11GMLH6Rs9hhnjLk/KGKg8nZc6US4zbAC9l+iDIekAJUbhaK+ehvvZTME1/W3lMRN5KvECdc5fPElXSoTi5Bkyh0KAw+careUbSWlyOdGM9btKPylYAMGmA0o4Nx6yUEwRX/KNx3j0MltIjupao0KL8IbDWZ6Bu108bWOUHOCkb28loasvbLDLLIkoiIe/FMO3ZsSif4S3YdsoOfk403dgFIXg/m2Yk3YkS+ajFbOBYcYqhSrTWvxckV5mG+SBMEQcE9wkJLGwul3JPNCfkyMePA/4LSJa+cVVjsAM2gg5xkKfSeQV18mUbLdR0JTMUE++S2AxBhrncTwsZuHIsPrOhy8fPw4/DU5OULdy7joZDy8nYXqjuAHiG5h0oxUNbGMGd+GsxOqIYrvZDaouAHWcXM3BufNCzXCNiVJEJKPyn0hcQfCGVefO/RjYBOt17IlRslyuHs4jGMUzOknWrg6lykgZBkVCCCrnT1C1cIqxVT16GAsVzI/mOdi1/rgA7rgqCBIEwANjKe7VU0BmDRIrUJv5B40bzDU21vtqRNZM+vYcBI1V3LN1UI2ms6fpKin2MJ8O9aLJeDyHoLNQm3+HGMwhxgrEHw/o/AGoHrh9IB5lsJBnAd7EZjgN/8pSiCrm9x0sLiG3zVMQz2SCCjboLjWK2lgBA2Kdo1lfxX8CLh0pEWgbhoHLjIox1pU9myugLWpXsgGBjcybgMICeoawBrB7IRwuSnfEB5AxTDGaBWyzug7SOE/n5DlKcCrBoyrmdTaBqDMDCEEAQLt0xH4py/pmxV+CYWxtW9yoQRjpAjJxwrq2DTVCFbfWzIWjZM1b78pQPSMaFeMUyEXkiFhVeGWJVVWhKdDHWUNVH30U2AUxMcgMbne9mIu1MduhZW1OxqmUgbmSAQcmn/6K86wI3K9nonux4bgCv1PWJ3BFd9HbBgcmLEZJop5hkuD1Rae92IFYU3WR3GIjyY7w7rBMWyUabN/RW2CqwXf06o8tp1oWF/Nn1ENREZgjNd2zw97BXTKL4TPoRvo6DW9is4jJT+fAVWE0Bd2ZXF0Bg5A8lexzA6N5U0z6BLKEQFJCOl/6KI266FMFWDiGZsHSCqNoWGbDMUB9+Y159KYqaK6YnuqIw1SyuKzcqwG6nNoRX1Jejur2S0qUgKFiGGR2Fjw4qjHRs04GVOE0Lfj91fPmEM7K3PKWgQbfdfriWcBPXXP6W3OBNL5TiSJsq1p5R7IxvW08Nr4a8VIUxtMsBVd8koVRpdZy4uak1pWAp0teDAVy6Ma83z/dH74/OB68Oz06PhhwVaJZU/ZlRMOeJDjvmHn4Yb73w1VjhKypH/3rENuuiIbAWUNwRjEOri8mPRKCtsAwomxCKutSPKtjZDfn0xCOu/v6taVca1mGMjE7Gbw7HpwyQrK2JuyvtHnQsXVlCzup+CBUvEhtOZ54I9iXA0L7oCzTeOLnYAGzqU/2gE5NbUy4UCZMPVktDaosBu7Izj9mbVxXxwLw1cwjxfelJMDCDAF/8DeWPlU/cQTAi6GBvUokijw0i7U5gpbfcSYqUbTiXqFgliq8Im5ttEIW+dBG1jS+mnVAdaKol3Sd8m84iGbGwboLk7LyFo34U2VGTgbHaK1OZDkG6VrJ8qpv7YMwZLdx/uCRvsECOvClR7qMnnCEKLWM7OBrth3WWklOjr4cvxuY3RVVIIYQActXUCkQuTKsCr1Iwpbesm1Xp8gPPfTyl3XPuV4FUZvoumZd8Cuz2ySHrEGsdHSY4YgMU82TaGqSpwCpO/tGOkE6HrUQUj6qye6iccw+D/KXJM1U9JJZFmEwh21qFgIcFh2OJnMgTI7oaGJzI+sKsaUEr75Qgfl6Qi1XNjMIJQsMgesayWn8RoYLPzEZqToqtrsceMl1mGHYi+R1quicKa80CnUmQOCK3kyMwa/RbTREXQQQYuvtOFGJC9uRS9ZiHIBhqytre0YyXUotrsSHqqqt3x9JbGQiRcRZrEKMyNZRXUrMQMfoY5RNGOZEKfnY8kS+HDp8cGKYRLSdxefB4Pjkhx/ExhKl9FnQeEaCb25Lq6lT4yIRblcIs7ak2wsrGmpXstqelqozds/3N33BfCxL1JqVUX007BEzM6jqWQjIgrKOxKasphFQtIPOfQcOISbMGkLgqhwIlps9D3UCZu6iGFNlp/AlTuHU2Q9DiyRjAxUkHR4NPw723+NCqiDU8nqPlCt1V47fYHzkTgw2AhsLSJsXG+eXVV77/NK2DHEwyaxrLyqRbxb5pdDIk6ZvQ136sv1j+REiJ7W9/4z8ao3G40GRm69nVF/9eHRy6gGDqOY53ke6MKaGU6dc33r1oFvaxUcHjzuzK4SNPtrPwj0vK7jPfzs/eeFyd/AmvEqrGuOc80yGZ1El/7FNQbHRExxEoaMCP0R9oEKutaSsKFYjkdAcL3tCDOUiM753afC0JA5/PzoFFiVasx8gJwskn7PA6XueKaHLjniHXAYOfMERPKj/TfH+8ESgVQdCYF4CW186JkxNg8VNPy6YbjxGiNkiDKwD94SS2VgV4UhCotdxSaPU+KCpS2XWqWaBaZOQG+ezMcHMdsSVXQOmqqEEFKWQbwWSlxpODF0a/FtUx4AvgTclaeUBtsWFUt4KIRnn487YdKESDUA4EN+OOECgMFSaZEW5t1L3jyegkTwuuxYEs+pXrcpQ2KHKvVKbRPu7bD7BVjJsUqH+UcVFWaqmSEJ2hMNg6sCyth83IXEbE9IjcDYo7XImHCJPIDbOnoEyORcXWDRXsimlAYfYplTYtY5bEs0snTzUD3pTXD6IJOrYa85Hzv/biqrG/OqElErBd7UeXEUa6o2Zhg9c9J5meSwZG8jF3Amha/3cgO7YUY0CEQEcQhb8KEUHmFQwEnlBDkdAYUpeUjASyN6WH8AlTsYPG8uqmYjtq2FwDREaY1LKon8VkiqoMXU0HhcNQmO7cXr0+eDdkI4LGLh5WYXHVfoXHDNn8b9fjo6/fPK6y3Zb6Su1jwFN3ciZlfKq8ulyBLUmC+8PFYJ6ba/rd9f8h42G1vrlIUgrSoygKPypl7CeP3+imh3NpzMPU/yeJyGoCtwRnHtECRluyOZ1H2X8mg2E+2Gwf/rleDB8ZLo+VsAcRPYe96cYJgPbAk0W4JKLauxigFj4PBqHlXJPf/SotU1Oxez4ZMKtEV7d4ZNxT5pBFDsG1qmZxRUxWVvqI0P49RTH7omfyAq2fgo6Gx9CDGbgUat3Xjy2zqMX7c4GKDPw1Dtqm+C8325jJZ1MnPByaf8Qnj1qc+KKZRnexJiAvqM2d1RWBNqmuLtOQGPyhagsE4CC1mF7WlOxrMhCLvrJu130TWXBCMIPLdimrnyixg6KsMW+ky69yBlt2ZSh111XOq48x4V2/qQ7S06kya4SEBA+04HVcTpAMZUnpdHimq56V2trpLRY/bXGe0R2ALGVRWFQM+9+HXzaZ0OutNmqraWKdm3ROufI5TxmPuHIVbHiVfFhTxeHBPHrfNaZZXCGDwE6wMBGxKlqSaSF5r37D0hJE1a7ykxxS18j9C3Y0wPBnoFsz/IMXJxpYTb+kGx9t5r8rdQGaGvaCnM80oWX+HmeAqtd9zppvKpGrjqKamntK2ooUnBouHDLKMGetSibszNEyBR1hHqOrd2k+xUJXgQ2gyFazoLX+sc/Nhx0ZJfA2tIx5RcyUpcEUivUbGTFUgRBNUj3GmiYuJxp5Bq4UqDNUv1gamkDbpU3338zZ9qgJtNbtymYfrjMdPHMZm3aTICSLgCqGPsCZ2aBn81K80pN1XLg4Psqcpc3MfAhJZCxqpakCaXWq6ejqPqi75CyHoLNqciXlGY3SIUELjiOS9CT8nKSrZPU1ZL0CblohFyHX3xHJZf/z9Y7NnofRL2ppvMwnWD2tXHrY3WQokazRwbr62uWVLRq7o7JVNFhh8RcKKgvy4kMM2mpkv54tNhQ0BGDdAImiL1gdry5uRbzXPgM2Deaj9Axozos2FnUkpxRAguBvWxA15PT/fWbUPWSSY9Mgz23zR4KOUTdpwWuKDGp9Ea8aTHeZaZ6ttd060KECR7aT9jO1t/Rt4eN60dqeeqVwISXXIvuJRjpXPHbwcePqyqtKqKvrenImxTdNTnj+3HBX6boiYyEOwP0JiAp4H65qxfSpPqr1jDkxGgBsaRrMFRdIOo787hZ9K9oQBPlxetpHBbYi0Bl5iobLN4GoqLfKrFqqW+6babSoHQv7XsT1hPXaCvSh6x6pp6itYV0vcqzu3Fh1NvquM1GsVGNawMv7bwybpbjIZB1nmA/YjWtSP6KjVm+6Hfb7U86gSrZ3a6Iq/enNKwXVQ+WllyUMwxj4WESS1oqm1vk+9V1a7wkJK9XjwR4xDIlXzGDoWUnCWi8YHdH38Sp2oN0Ow4P2UZIv0mXgFejqKVxhCuZ87/b2IS2yTQ+6iqLMvKrdmdtExF3L1IPkZkbwhpWrQtKOo7UZ0SVISOv9Fz3EWFkSxazJjz/uc0cC/PHG3gXE5w6KujqKVRs3W8pfXuV7KK0W4L5K/zuR/UFa/e2TUlfU9lYFW8feR+vSq/qRez18kgxyOy64iT9ghu/17UvPtFsXZm+Snc19qpnHI0OyBCW0l1pRk9mg0fW09Bs4yNicVWvuipUd1Imia7rFIjffBZQDKJcNapkWnJgUL91obeq8u1mkMI+BM7ju/G8OrXKWtrnll02ejuHRhlTKyeVtpJlU+rTru4+6Ty+6YjWJ8qqSQ9r3Hx1SKsIXowe6e2NFamCyqrdrKkiYVedX2zA1cs1rhFKYtJHRSt+Dp5VMQpnMQOhOkzwZmTr7OvexUZ7r3UWen/Bh9aeaP/U6my0ffu8Z++JhU2pPPhkn/ftTWHztUb8+tJe+m69+NBW9JOIbNlrt3bx0oxvP7dX5/PExbk9n53bqJI2xbldxHGB386cRR9vXG2K5QU9R+TwxYIuPBZLfIgQ8GD8dEHBmgEC98Vo/M/O9kZpmU/2Li58/wo76M/Oz+0L//z8uX/lamobrM0QqvTc6o2dDDyIdx+/nIDdFgi44v49rO/IQVrPLvp73jW4KuX1w5I7KPoywllJl5BluwZLqQ1fdcDf78cluVdfJthZh7ffd1X8Ly/hssIFn939eo6NHK5hNeki/B8ZuAXhhNTRJfb3GslhGNPvqnKZYtm1kbGlohTDaaz9/kDdXbRqnKyvYRX+V8W9rKbpZwTEubqD689UBYqu+wl/TXcSVUrXtxrV79hqLxujNOUoPcRYVajcwFXHVM6uNzOYQOnDbOZwaMx1BogTxb4b69fyZu1qb/2ebzzdpJhofiov0Ew61Wrmq9hJzHkWcYLsOtcKxoJDooSX0i8g988pXV1eh3hLqygLwZcGq8QPchM8zfIbWYFoWKLznm+BmvMdvyPeZyqBRq+yXMgWLs56048B+NXvz1Thu6mv+XpF/Vb130jTmUdvXlZSPNO36+y65qKgukkIZJF7nVNbYh5fYf06j6NNcTnHnuO4MEFA3v5u6nT9ncGKNVauw0nmWJocqoi1zrftcSyz29VOj2opQhzWjv9BYDPlulhY/Y5Jg/PNfssoAvQLS4au6rsYUgB7BdEy7BLizOL2JSpXvK3r0Vx8uLTbxo0JvDKtFkhSy0VV1+t2NvDP6z7/3YW/bapYtBL6VSM5oS2va8qvvq3qTRJ9uiUMb7LJbYyVIND8cijqf+Cs9ApMFR4ncZkqWwIFjKvNdVFs1CrnhfqxCmq5Mzw4zmrVvb3afRcsH1CbqL5sMy+WS/2TCNIaCRk48S6rv68lC2/SQwqEexxrH7zV23rddjeq4iOPehG4HfEZ7EJ4iWW2Od7zFNN4muUPHbe66VxpH2YjJNN8htaTl9nz5E2lpcyFS4hrfifBUghO8WqGaTwntll/B0li8w4laLkU8ORX4KB3pHTVy8+0SOcQKLv2nlJbclkf+Wvjc4iMj2y1MU8lyKACWPXAsX+ZbRQx4B7BwzPyTxlW2Yosh7Q5gw9f3ME9FhBFqwukbhuXzdNMZKmHJhBED8FiZNVder2h5DNV7jHIx799Eay5SIk74O+j1H9xQP7ozjz1RqDQQTrkAiBTsA+/3UDTLT+qm5rqAWANohLTX1AEuX7RqD21q+XUFJUy03s6i8/HR++/vAOXjH/2xHP4zdKYzIW1tkSnLylTg5qoI20Ev7Dl5Vz0XZwNrL57Xqui0ONfGejveAbrPiqoQL+rS+tUUagEAm9VeByu9/YIjCXoE96ofosYRtB7vMG5lPmQrH5JYZ4msjtW/zzE+ymEoi+ZF4sywl+Cw4Qpez2R/GvkTzvSTRBv3gh3cPTBtc6+wKoX1v4YKBXImyJykPWvMC2LoPF7P/rt2Ql/uLCOY/yRC1oCuRV/+MUa3Mcj/KWBwKMbosVlYv4qVPOHIqxTLpDijJN4FPS6U2C4swPG84IgiaNfHoLpfFImHohY3inRsJQWYPHf06OG0RNEWaWehZfvj8br3lREYQLAwGA9AeSEdbSTiieo5NuCldIozKMjTndJ//yFlA9rkN4meZZOwTJ+wFq3R2jH1dP/hkx1buhEJh+hX7pCr2P2bYtPqE6LD1keUJV9HVE+5/F6uph30/4W0PLGMfe/dyj61HAt7AlESB7q2CzH4Ba1KgS3EBh5UQ6vKMIlbYgx72Uyw++93Z1Ob6fT7fT8/jY+j+JxCHznSePuzUAyCww9F/YlaMj6nP6O33+FszD1Ca/6r5cXy/+eSzG9/59J7d9mQfNXPf6WvBrXStcLrGLccHIXPhTfZVqgycqFb2PP1UvhZf7gqRCgur/WGLTyg2VVb4K6AfBVBu7Bk78qRhVuvG779ukh+jTUau5NHo5LMlaupRMGgbvlGt2ZrnZU9/q73d2+K7txXHUJkq+x8HUVo49b4sUNCEKV3XXYp2qHrlX/GbDArd40r3lgV6hqHKEuZlE1NLtWrQrmfr8QV82gm/SqG8eXQzzgqL3bfudlt7P1c3Ed9l9t78Vbu1G40+9uj0Yvd0bbcX+0uzuKt173drdexfF4N3odj8evo8vtbjfc3d0aR1uvXkfxzuXrV9v9XhyNNZVVRtnESPWwWrKkH7i6WaH2oxCgY5HEAk4JHXo4RcJyqxPf022zDl10A8Z1LepHVAN6KwP4QDf5df+J17yK7ID8xlowduvppfCta3GPFDEYCtP/A7SghDi7WQAA
+  content: |
+    start_mkfs() {
+      volume_serial "$1" > "$MKFS_MARKER" || true
+      sync
+    }
+    MKFS_MARKER=/etc/kafka-node/formatting
+    was_mkfs_interrupted() {
+      local serial
+      serial=$(volume_serial "$1") || return
+      grep -qsx "$serial" "$MKFS_MARKER" && [ "$(read_hex "$1" 126 1)" = 01 ]
+    }
+    read_hex() {
+      od -An -tx1 -j "$2" -N "$3" "$1" | tr -d ' '
+    }
+    find_by_uuid() {
+      local disks
+      disks=$(blkid -c /dev/null -t UUID="${VOLUME_UUID-none}" -o device) || [ $? = 2 ] || exit
+      if (($(wc -w <<< "$disks") > 1)); then
+        fail "several disks have this broker's UUID. Detach the copy and reboot: $(lsblk -dno NAME,SERIAL $disks | xargs)"
+      fi
+      echo "$disks"
+    }
+    find_by_name() {
+      local disk
+      if readlink -e "${DEVICE/sd/xvd}"; then
+        return
+      fi
+      for disk in /dev/nvme*n1; do
+        if [ "$(device_name "$disk")" = "${DEVICE#/dev/}" ]; then
+          echo "$disk"
+          return
+        fi
+      done
+      return 1
+    }
+    device_name() {
+      nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 ' | cut -d / -f 3
+    }
+    device_names() {
+      local disk
+      for disk in /dev/nvme*n1; do
+        device_name "$disk"
+      done
+      ls /dev/xvd?
+    } 2> /dev/null
+    volume_serial() {
+      lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'
+    }
+    check_disks_readable() {
+      local disks disk uuid
+      disks=$(lsblk -dnpo NAME -I 259,202)
+      for disk in $disks; do
+        if ! uuid=$(read_hex "$disk" 32 16) || [ "$uuid" = "${VOLUME_UUID//-/}" ]; then
+          fail "$disk is unreadable. Repair or detach it."
+        fi
+      done
+    }
+    read_samples() {
+      local sectors blocks block
+      sectors=$(blockdev --getsz "$1") || return
+      blocks=$((sectors / 32))
+      dd if="$1" bs=16K count=512 status=none || return
+      dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
+      for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
+        dd if="$1" bs=16K skip="$block" count=1 status=none || return
+      done
+    }
+    is_volume_mounted() {
+      mountpoint -q "$MOUNT" && [ "$(findmnt -no UUID "$MOUNT")" = "${VOLUME_UUID-none}" ]
+    }
+    check_file_system() {
+      if findmnt "$MOUNT" > /dev/null && ! ls "$MOUNT" > /dev/null; then
+        fail "the file system at $MOUNT has failed. Reboot the instance."
+      fi
+    }
+    lock_mount_point() {
+      mkdir -p "$MOUNT"
+      [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them elsewhere."
+      chattr +i "$MOUNT" || true
+    }
+    RUN=/run/kafka-node
+    STATES=$RUN/steps
+    boot_until_done() {
+      local delay=30
+      sync
+      systemctl --no-block start kafka-room
+      exec 9> $RUN/runner.lock
+      if flock -n 9; then
+        rm -rf $STATES
+      else
+        flock 9
+      fi
+      trap 'exit 1' TERM
+      until run_steps; do
+        rm $RUN/back-off 2> /dev/null || delay=30
+        sleep $delay
+        delay=$((delay < 480 ? delay * 2 : delay))
+      done
+    }
+    boot_once() {
+      systemctl stop kafka-node-boot
+      exec 9> $RUN/runner.lock
+      flock 9
+      systemctl start kafka-node kafka-node-boot
+      rm -rf $STATES
+      run_steps
+    }
+    run_steps() {
+      local step status=0
+      mkdir -p $STATES
+      for step in $STEPS; do
+        . /etc/kafka-node/node.env
+        if is_pending "$step" && ! run_step "$step"; then
+          status=1
+          is_optional "$step" || break
+        fi
+      done
+      return $status
+    }
+    is_pending() {
+      has_word "$STEPS" "$1" && ! { is_done start && is_done "$1"; }
+    }
+    is_done() {
+      grep -qsx 'done' "$STATES/$1"
+    }
+    is_optional() {
+      has_word "${OPTIONAL_STEPS-}" "$1"
+    }
+    run_step() {
+      local state=failed error file=$STATES/$1
+      if [ ! -e "$file" ]; then
+        echo running > "$file"
+      fi
+      if IN_RUNNER=yes "$0" "$1" 2>&1 | tee "$file.log"; then
+        echo 'done' > "$file"
+        return
+      fi
+      error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
+      if is_optional "$1"; then
+        state=optional
+      fi
+      echo "$state: $error" > "$file"
+      log "step $1 failed: $error"
+      return 1
+    }
+    list_steps() {
+      local step
+      for step in $STEPS; do
+        if [ -e "$STATES/$step" ]; then
+          echo "$step:$(< "$STATES/$step")"
+        fi
+      done
+    }
+    export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
+    log() {
+      echo "kafka-node: $*" >&2
+    }
+    fail() {
+      log "$@"
+      exit 1
+    }
+    has_word() {
+      [[ " $1 " = *" $2 "* ]]
+    }
+    has_command() {
+      type "$@" &> /dev/null
+    }
+    retry() {
+      local deadline=$((SECONDS + $1))
+      until "${@:2}"; do
+        ((SECONDS < deadline)) || return
+        sleep 3
+      done
+    }
+    back_off() {
+      touch $RUN/back-off
+      return 1
+    }
+    connect() {
+      "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
+    }
+    main() {
+      [ $EUID = 0 ] || fail "run this with sudo."
+      install -dm 700 $RUN
+      case ${1-} in
+        boot) boot_once ;;
+        service) boot_until_done ;;
+        stop) stop_node ;;
+        status) show_status "${2-}" ;;
+        tool) run_tool "${@:2}" ;;
+        compose | check_volume | stop_containers | stop_at_shutdown | watch_volume) "$@" ;;
+        *) call_step "$@" ;;
+      esac
+    }
+    call_step() {
+      if ! has_command "step_${1-}"; then
+        echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
+        exit 64
+      fi
+      if ! has_word 'start services' "$1"; then
+        exec 8> "$RUN/$1.lock"
+        flock 8
+      fi
+      echo "kafka-node: $1"
+      "step_$1" "${@:2}"
+    }
+    watch_volume() {
+      while sleep 3; do
+        "$0" room > /dev/null || true
+      done
+    }
+    ask_brokers() {
+      tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null
+    }
+    list_brokers() {
+      local ids
+      ids=$(echo "${1-$(ask_brokers)}" | sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
+      echo "$ids"
+      [[ " $ids " = *" ${BROKER_ID:-none} "* ]]
+    }
+    count_under_replicated() {
+      awk -F'\t' '
+        /Partition: / {
+          all++
+          replicas = split($5, ids, ",")
+          in_sync = split(substr($6, 6), ids, ",")
+          if ($4 !~ /Leader: [0-9]/) offline++
+          else if (in_sync < replicas) lagging++
+        }
+        END {
+          if (offline) print offline " of " all " partitions have no leader"
+          if (lagging) print lagging " of " all " partitions are under-replicated"
+        }'
+    }
+    topics() {
+      tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"
+    }
+    tool() {
+      local tty=''
+      require_docker
+      if [ -t 0 ] && [ -t 1 ]; then
+        tty=-t
+      fi
+      ${IN_CONTAINER-docker exec -i $tty broker} sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
+    }
+    is_docker_active() {
+      systemctl -q is-active docker
+    }
+    require_docker() {
+      is_docker_active || fail "Docker is not running. For the cause, run: journalctl -u docker"
+    }
+    check_quorum() {
+      tool timeout 50 kafka-metadata-quorum --bootstrap-server $BOOTSTRAP describe --replication 2> /dev/null | awk '
+        $NF == "Leader" { now = $(NF - 1) }
+        $NF == "Follower" && now - $(NF - 1) > 15000 { print "controller " $1 " is not in a quorum" }' |
+        sed "s/controller $BROKER_ID /this broker /; s/controller $((BROKER_ID + 10000)) /this controller /" ||
+        echo "the quorum did not respond in time"
+    }
+    start_docker() {
+      local name plugins=/usr/local/lib/docker/cli-plugins
+      sysctl -qw vm.max_map_count=1048576 || true
+      systemctl enable --now docker
+      if ! docker compose version; then
+        mkdir -p $plugins
+        name=$(timeout 5m docker create "$COMPOSE_IMAGE" none) || back_off
+        docker cp "$name:/docker-compose" $plugins
+        docker rm "$name"
+      fi
+    }
+    compose() {
+      require_docker
+      COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"
+    }
+    compose_up() {
+      timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@" || back_off
+    }
+    pull_images() {
+      compose_up --no-start --no-recreate "$@"
+    }
+    start_error() {
+      docker inspect -f '{{.State.Error}}' "$1" 2> /dev/null | grep .
+    }
+    is_running() {
+      is_docker_active && [ "$(docker ps -q -f "name=^$1$")" ]
+    }
+    once() {
+      local marker=$STATES/$1.once
+      if [ -z "${IN_RUNNER-}" ]; then
+        "${@:2}"
+      elif [ ! -e "$marker" ]; then
+        "${@:2}" && touch "$marker"
+      fi
+    }
+    write_immutable() {
+      chattr -f -i "$@" || true
+      cat > "$1"
+      chattr +i "$@" || true
+    }
+    stop_node() {
+      systemctl stop kafka-node
+      stop_containers
+      echo "Stopped until a reboot, or sudo kafka-node boot"
+    }
+    stop_at_shutdown() {
+      if [ "$(systemctl is-system-running)" = stopping ]; then
+        if is_docker_active; then
+          docker stop -t 120 broker || true
+        fi
+        stop_containers
+      fi
+    }
+    stop_containers() {
+      rm -f $RUN/full $RUN/stopped
+      is_docker_active || stop_broker_process "Docker is not running."
+      compose stop
+      rm -f $RUN/full $RUN/stopped
+      flush_volume
+    }
+    stop_broker_process() {
+      local pid
+      for pid in $(pgrep java); do
+        if has_kafka_data "/proc/$pid"; then
+          log "stopping broker: $1"
+          kill "$pid"
+          timeout 120 tail --pid="$pid" -f /dev/null
+          flush_volume
+        fi
+      done
+    }
+    flush_volume() {
+      if mountpoint -q "$MOUNT"; then
+        sync -f "$MOUNT"
+      fi
+    }
+    check_volume() {
+      pgrep containerd-shim || find_by_uuid
+      if is_volume_mounted; then
+        has_free_space || fail "$FULL_MESSAGE"
+        repair_time_indexes
+        lock_if_blank
+      fi
+    }
+    repair_time_indexes() {
+      local segments
+      if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
+        return
+      fi
+      segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data."
+      if [ -z "$segments" ] || is_kafka_data_in_use; then
+        return
+      fi
+      log "deleting the indexes of $(wc -l <<< "$segments") segments, which Kafka will rebuild."
+      xargs -d '\n' printf '%s.index\0' <<< "$segments" | xargs -0 rm -f
+      xargs -d '\n' printf '%s.timeindex\0' <<< "$segments" | xargs -0 rm -f
+    }
+    list_damaged_segments() {
+      local files
+      files=$(find "$MOUNT/kafka-data" -name '*.timeindex' -size +11c) || return
+      [ "$files" ] || return 0
+      xargs -d '\n' -n 100 -P 16 tail -qc 12 <<< "$files" > /dev/null || return
+      xargs -d '\n' tail -qc 12 <<< "$files" | od -An -v -tx4 -w12 | paste - <(echo "$files") |
+        sed -En 's/^( \w+)? 0{8} [^\t]*\t(.*)\.timeindex$/\2/p'
+    }
+    is_kafka_data_in_use() {
+      local process
+      for process in /proc/[0-9]*; do
+        if has_kafka_data "$process"; then
+          return
+        fi
+      done
+      return 1
+    }
+    has_kafka_data() {
+      [ "$1/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]
+    }
+    has_data() {
+      [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
+    }
+    instance_metadata() {
+      query_metadata "$1" || fail "the instance metadata service did not return $1."
+    }
+    query_metadata() {
+      local url=http://169.254.169.254/latest token
+      token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token) || return 1
+      curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1"
+    }
+    group_state() {
+      local state
+      state=$(query_metadata autoscaling/target-lifecycle-state) || [ $? = 22 ] || return
+      echo "${state#Detached}"
+    }
+    warn_of_group() {
+      if [ "$(group_state)" ]; then
+        echo "warning: this instance is in an Auto Scaling group, and a replacement would not get its data volume."
+      fi
+    }
+    step_packages() {
+      if has_command apt-get; then
+        dpkg --configure -a || true
+        if has_command chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+          return
+        fi
+        timeout 5m apt-get -qq update
+        apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || has_command chattr git mkfs.xfs nvme
+        has_command dockerd || apt-get -qy install docker.io
+        has_command docker || apt-get -qy install docker-cli
+      elif ! has_command chattr cmp dockerd git mkfs.xfs nvme; then
+        yum_install diffutils docker e2fsprogs git nvme-cli xfsprogs
+      fi
+    }
+    yum_install() {
+      yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"
+    }
+    step_secrets() {
+      local name file=$MOUNT/.kafka-node
+      umask 077
+      touch "$file"
+      for name in $SECRETS; do
+        grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
+      done
+      sync "$file"
+      has_word "$STEPS" metadata || write_env ''
+    }
+    write_env() {
+      local text file=${COMPOSE_FILE%/*}/.env
+      text=$(cat "$MOUNT/.kafka-node" && echo "$1")
+      if ! echo "$text" | cmp -s "$file"; then
+        umask 077
+        echo "$text" > "$file.new"
+        mv "$file.new" "$file"
+      fi
+    }
+    volume_id() {
+      volume_serial "$(findmnt -no SOURCE "$MOUNT")" || true
+    }
+    has_own_data() {
+      has_data && ! grep -qsv "$(volume_id)" "$MOUNT/.volume-id"
+    }
+    lock_if_blank() {
+      if ! has_own_data; then
+        step_directories
+        rm -f "$MOUNT/kafka-data/.lock"
+        chattr +i "$MOUNT/kafka-data"
+      fi
+    }
+    wait_if_blank() {
+      local name
+      if ! has_own_data; then
+        lock_if_blank
+        pull_images broker
+        docker stop broker
+        for name in ${BROKER_SERVICES/broker/}; do
+          once "$name" compose_up "$name"
+        done
+        wait_for_cluster
+      fi
+      volume_id > "$MOUNT/.volume-id"
+      sync "$MOUNT/.volume-id"
+      chattr -i "$MOUNT/kafka-data"
+    }
+    wait_for_cluster() {
+      local brokers='' partitions='' others=''
+      if has_data; then
+        { is_peer_listening && find_brokers; } || fail_as_lone_copy
+      else
+        retry 60 find_cluster || find_brokers || fail_as_waiting
+      fi
+      if [ "$brokers" ]; then
+        retry 30 check_partitions || fail_as_blank
+        sleep 3
+        check_partitions || fail_as_blank
+      fi
+    }
+    find_cluster() {
+      { is_peer_listening && find_brokers; } || is_new_cluster
+    }
+    is_peer_listening() {
+      [ "$(list_unreachable "${PEERS%% *}")" != "${PEERS%% *}" ]
+    }
+    find_brokers() {
+      brokers=$(ask_peers list_brokers) || [ "$brokers" ]
+    }
+    list_unreachable() {
+      local name
+      for name in ${1//,/ }; do
+        connect "$name" true || echo "$name"
+      done | paste -sd ,
+    }
+    ask_peers() {
+      BOOTSTRAP=$PEERS IN_CONTAINER='compose run --rm --no-deps -T --entrypoint env broker' "$@"
+    }
+    NO_LEADER='Leader: (-1|none)'
+    check_partitions() {
+      local has_this="[0-9,]*\b$BROKER_ID\b"
+      partitions=$(ask_peers topics --describe) || return
+      others=$(list_other_replicas "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" "${LOST-}")
+      [ -z "$others" ] || has_own_data
+    }
+    list_other_replicas() {
+      local name
+      for name in $(sed -En "$1" <<< "$partitions" | grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
+        has_word "$BROKER_ID $2" "$name" || echo "$name"
+      done | xargs
+    }
+    list_awaited() {
+      list_other_replicas "/$NO_LEADER/p" "${LOST-} $brokers"
+    }
+    fail_as_lone_copy() {
+      fail "this broker has a copy of its volume, and no other broker responds. Start the other brokers." \
+        "Only if you are restoring all of them from one backup, run: sudo rm $MOUNT/.volume-id"
+    }
+    fail_as_waiting() {
+      local down
+      down=$(list_unreachable "${PEER_VOTERS-}")
+      fail "waiting for ${down:-${PEERS%% *}}. Check its instance, DNS record and port."
+    }
+    fail_as_blank() {
+      local state='no data' advice='Start the other brokers.'
+      [ "$others" ] || fail_as_waiting
+      if has_data; then
+        state='a copy of its volume'
+      fi
+      if find_brokers && [[ ! -v LOST && $partitions =~ $NO_LEADER && -z $(list_awaited) ]]; then
+        advice='Attach its own volume instead. If it is lost: sudo kafka-node elect-leaders'
+      fi
+      fail "this broker has $state, and would erase the replicas on broker $others. $advice"
+    }
+    step_elect-leaders() {
+      local brokers partitions down
+      export LOST=$*
+      if [[ $LOST = *[!0-9\ ]* ]] || has_word "$LOST" "$BROKER_ID"; then
+        fail "name only other brokers, by id."
+      fi
+      if find_brokers; then
+        partitions=$(ask_peers topics --describe)
+        down=$(list_awaited)
+        [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
+        ask_peers elect_unclean
+      fi
+      STEPS=${STEPS%verify*} boot_once
+    }
+    is_new_cluster() {
+      local found
+      found=$(list_metadata) || return
+      [[ $found != *TOPIC_* ]] && (($(wc -w <<< "$found ${LOST-}") > ${QUORUM-0}))
+    }
+    list_metadata() {
+      local IN_CONTAINER='docker exec controller' file=/var/lib/kafka/data/__cluster_metadata-0/00000000000000000000.log
+      docker exec controller test -s $file 2> /dev/null &&
+        tool timeout 50 kafka-dump-log --cluster-metadata-decoder --files $file |
+        grep -oE 'FEATURE_|TOPIC_|controllerId":[0-9]*' | sort -u
+    }
+    elect_unclean() {
+      run_tool kafka-leader-election --election-type unclean --all-topic-partitions || true
+    }
+    note_few_replicas() {
+      topics --describe 2> /dev/null | grep -oP '^Topic: ?\K\S+(?=.*Factor: ?(1\s|(\d+).*insync.replicas=\2))' |
+        xargs -r echo "note: a restart takes down these topics, which have too few replicas:"
+    }
+    step_verify() {
+      retry 90 is_broker_up || fail "this broker did not respond in time. $(check_container broker)"
+    }
+    is_broker_up() {
+      require_docker
+      connect "${BOOTSTRAP%% *}" true docker exec broker && list_brokers
+    }
+    step_schemas() {
+      retry 90 create_schemas &> /dev/null || create_schemas || fail "could not create ${SCHEMAS%% *}. Start the other brokers."
+    }
+    create_schemas() {
+      topics --create --topic $SCHEMAS --partitions 1 --config cleanup.policy=compact || topics --list | grep -xF "${SCHEMAS%% *}"
+    }
+    step_services() {
+      local names name output problems=''
+      require_kafka
+      if [ -z "${IN_RUNNER-}" ]; then
+        compose_up $BROKER_SERVICES
+      fi
+      names=$(compose config --services)
+      for name in $names; do
+        if has_word "$BROKER_SERVICES" "$name"; then
+          continue
+        fi
+        output=$(once "$name" start_companion "$name" 2>&1) || problems+=" $name (${output##*$'\n'})"
+        echo "$output"
+      done
+      [ -z "$problems" ] || fail "could not start$problems"
+    }
+    start_companion() {
+      pull_images "$1" || return
+      require_kafka
+      compose_up "$1"
+    }
+    require_kafka() {
+      local name
+      for name in $BROKER_SERVICES; do
+        is_running "$name" || fail "$name is not running. To start it, run: sudo kafka-node boot"
+      done
+    }
+    FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
+    STALL_MESSAGE="$MOUNT is stalled. Check the status of its EBS volume."
+    step_room() {
+      rm -f $RUN/stalled
+      if read -rt 60 < <(write_to_volume > /dev/null || true); (($? > 128)); then
+        touch $RUN/stalled
+        stop_for_volume "$STALL_MESSAGE" KILL $BROKER_SERVICES
+        return
+      fi
+      is_volume_mounted || return 0
+      has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
+      if has_free_space; then
+        rm -f $RUN/full
+        restart_stopped
+        restart_failed
+        return
+      fi
+      touch $RUN/full
+      if (($(measure avail "$MOUNT") >= 8)); then
+        stop_for_volume "$FULL_MESSAGE" TERM broker
+      else
+        stop_for_volume "$FULL_MESSAGE" KILL $BROKER_SERVICES
+      fi
+    }
+    write_to_volume() {
+      is_volume_mounted || return
+      xfs_growfs "$MOUNT"
+      if (($(measure pcent "$MOUNT") < 85)); then
+        fallocate -l $(($(measure size "$MOUNT") / 20))M "$MOUNT/reserve"
+      fi
+      touch "$MOUNT"
+      sync -d "$MOUNT"
+      if [ -e $RUN/full ]; then
+        flush_volume
+      fi
+    }
+    measure() {
+      df -m --output="$1" "$2" | tail -n 1 | tr -dc 0-9
+    }
+    has_free_space() {
+      local limit=98
+      if [ -e $RUN/full ]; then
+        limit=96
+      fi
+      (($(measure pcent "$MOUNT") <= limit))
+    }
+    stop_for_volume() {
+      local name
+      is_docker_active || stop_broker_process "$1"
+      for name in "${@:3}"; do
+        if is_running "$name"; then
+          log "stopping $name: $1"
+          echo "$name" >> $RUN/stopped
+          docker kill -s "$2" "$name" &
+        fi
+      done
+      wait
+    }
+    restart_stopped() {
+      local name
+      for name in $BROKER_SERVICES; do
+        if grep -qsx "$name" $RUN/stopped; then
+          log "starting $name: $MOUNT works again."
+          docker restart "$name"
+          sed -i "/$name/d" $RUN/stopped
+        fi
+      done
+    }
+    restart_failed() {
+      local name
+      if (($(measure avail /) < 64)); then
+        touch $RUN/root-full
+      elif [ -e $RUN/root-full ] && is_docker_active && systemctl -q is-active kafka-node; then
+        rm $RUN/root-full
+        for name in $(docker ps -a -q); do
+          if start_error "$name"; then
+            docker restart "$name" || true
+          fi
+        done
+      fi
+    }
+    show_status() {
+      local replies brokers is_up=true problems text
+      replies=$(ask_brokers) || true
+      brokers=$(list_brokers "$replies") || is_up=false
+      problems=$(find_problems $is_up "$replies" 2>&1) || true
+      text=$(print_status "$brokers" "$problems" 2>&1) || true
+      if [ "$1" = --json ]; then
+        print_json $is_up "$brokers" "$text"
+      else
+        echo "$text"
+      fi
+      [ -z "$problems" ]
+    }
+    print_json() {
+      local steps text
+      steps=$(list_steps | escape_json | sed -E 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/' | paste -sd ,)
+      text=$(echo "$3" | escape_json | sed 's/.*/"&"/' | paste -sd ,)
+      echo "{\"up\": $1, \"sees\": [${2// /, }], \"steps\": {$steps}, \"text\": [$text]}"
+    }
+    escape_json() {
+      sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g'
+    }
+    print_status() {
+      echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${1:-none}"
+      echo "${2:-healthy}"
+      warn_of_group
+      [ "$2" ] || note_few_replicas
+      df -h / "$MOUNT"
+      list_steps
+      if is_docker_active; then
+        docker ps -a
+        docker logs -n 99 broker 2>&1 | grep -v $'^\tat ' | tail -n 9
+      fi
+      journalctl -b -t kafka-node -n 20
+    }
+    find_problems() {
+      local names name
+      [ ! -e $RUN/stalled ] || fail "$STALL_MESSAGE"
+      list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
+      check_usage /
+      check_file_system
+      if ! mountpoint -q "$MOUNT"; then
+        echo "$MOUNT is not mounted yet."
+        return
+      fi
+      has_free_space || echo "$FULL_MESSAGE"
+      check_usage "$MOUNT"
+      require_docker
+      check_host_name
+      names=$(compose config --services 2> /dev/null) || echo "services are unknown, because Compose rejects $COMPOSE_FILE."
+      for name in $names; do
+        check_container "$name"
+      done
+      has_free_space || return
+      check_kafka "$@" | sed -E '
+        s/^this ([a-z]*).*/&. If that lasts while the other nodes work: sudo docker restart \1/
+        t
+        s/$/. Do not restart or replace this node./'
+    }
+    check_kafka() {
+      if [ "$1" = false ]; then
+        echo "this broker did not respond in time"
+        return
+      fi
+      check_quorum
+      echo "$2" | sed -En 's/.*\(id: ([0-9]*) .*-> ERROR.*/broker \1 is registered, but does not respond/p'
+      topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown, because kafka-topics failed"
+    }
+    check_usage() {
+      if (($(measure pcent "$1") >= 90)); then
+        echo "$1 is $(measure pcent "$1")% used. Enlarge the volume."
+      fi
+    }
+    check_host_name() {
+      local address
+      read -r address _ < <(getent ahostsv4 "${NAME-localhost}") || true
+      case $address in
+        '' | 10.* | 172.* | 192.*)
+          [[ $(ip -o address) = *" $address/"* ]] || echo "$NAME resolves to ${address:-nothing}, not this instance."
+          ;;
+      esac
+    }
+    check_container() {
+      local status
+      status=$(start_error "$1" || docker ps -a -f "name=^$1$" --format '{{.Status}}')
+      if is_healthy "$1" "$status"; then
+        return
+      fi
+      if [[ $status = 'Restarting (137)'* ]]; then
+        status+='. Probably out of memory.'
+      fi
+      echo "container $1 is not up: ${status:-missing}"
+    }
+    is_healthy() {
+      local restarts policy
+      read -r restarts policy < <(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)
+      case $2 in
+        *Paused* | *unhealthy*) false ;;
+        Up*second*) [ "$restarts" = 0 ] ;;
+        Up*) true ;;
+        'Exited (0)'*) has_word 'no on-failure' "$policy" ;;
+        *) false ;;
+      esac
+    }
+    run_tool() {
+      local option=--bootstrap-server words=1
+      case ${1-} in
+        kafka-run-class) option='' ;;
+        kafka-*s | kafka-*-quorum | kafka-console-consumer | kafka-leader-election) ;;
+        kafka-console-producer) option=${PRODUCER_OPTION-$option} ;;
+        kafka-cluster) words=2 ;;
+        *) option='' ;;
+      esac
+      if [ "$option" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
+        set -- "${@:1:words}" $option $BOOTSTRAP "${@:words + 1}"
+      fi
+      tool "$@"
+    }
 runcmd:
-- kafka-node units
+- systemctl enable kafka-node
+- systemctl try-restart docker
+- systemctl start kafka-node

@@ -1,7 +1,8 @@
 #cloud-config
 # kafka-cloud-init: broker 3 of prod, kafka-3.example.internal, launch dfb71fcc
+# In the EC2 console, paste user-data.gz.base64 instead of this file, and select "User data has already been base64 encoded".
+# Not for Auto Scaling groups: a replacement would start without data. See README.md.
 # Troubleshooting: sudo kafka-node status
-# Not for Auto Scaling: a new node has no data. Render with identity: volume and route53: {}.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -79,37 +80,1003 @@ write_files:
         restart: unless-stopped
 - path: /etc/kafka-node/node.env
   content: |
+    CLUSTER='prod'
+    BROKER_ID='3'
+    BOOTSTRAP='localhost:29092'
+    PRODUCER_OPTION='--broker-list'
+    STEPS='packages disk mount directories start verify schemas services checkout'
+    OPTIONAL_STEPS='checkout'
     DEVICE='/dev/sdf'
     VOLUME_UUID='d001d5d1-a067-cd1a-684c-82f08cb75901'
     MOUNT='/data'
     FSTAB_OPTIONS='defaults,noatime,nofail'
     OWNER='12345:12345'
+    DATA_DIRECTORIES='zk-data zk-txn-logs kafka-data'
+    COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
+    COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
+    BROKER_SERVICES='zookeeper broker'
+    SCHEMAS='_schemas --replication-factor 3'
     REPOSITORY='https://github.com/confluentinc/examples'
     COMMIT='22c78d174b0974e79910890866965fffd55caa52'
     DIRECTORY='cp-all-in-one'
+    NAME='kafka-3.example.internal'
+    PEERS='kafka-1.example.internal:29092,kafka-2.example.internal:29092'
+    PEER_VOTERS='kafka-1.example.internal:2181,kafka-2.example.internal:2181'
+- path: /etc/systemd/system/kafka-node.service
+  content: |
+    [Unit]
+    After=docker.service
+    Wants=kafka-node-boot.service
+    [Service]
+    RemainAfterExit=yes
+    ExecStop=-/usr/sbin/kafka-node stop_containers
+    TimeoutStopSec=10min
+    [Install]
+    WantedBy=multi-user.target
+- path: /etc/systemd/system/kafka-node-boot.service
+  content: |
+    [Unit]
+    After=kafka-node.service
+    PartOf=kafka-node.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node service
+    RemainAfterExit=yes
+    Restart=on-failure
+    StandardOutput=journal+console
+    EnvironmentFile=-/etc/environment
+- path: /etc/systemd/system/docker.service.d/kafka-node.conf
+  content: |
+    [Unit]
+    RequiresMountsFor=/data
+    [Service]
+    ExecStartPre=/usr/sbin/kafka-node check_volume
+- path: /etc/docker/daemon.json
+  content: |
+    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-room.service
+  content: |
+    [Unit]
+    After=docker.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node watch_volume
+    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
+    TimeoutStopSec=10min
+    Restart=always
+    StandardOutput=journal+console
+- path: /etc/systemd/system/containerd.service.d/open-files.conf
+  content: |
+    [Service]
+    LimitNOFILE=1048576
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
     #!/bin/bash
+    # Runs the STEPS of node.env at boot.
     set -euo pipefail
     . /etc/kafka-node/node.env
     . /etc/kafka-node/support.sh
+
+    # The steps `disk`, `mount`, `directories` and `checkout` run these commands after their checks.
     make_file_system() {
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
     }
+
     add_to_fstab() {
       local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2"
       grep -qxF "$line" /etc/fstab || replace_fstab "$line"
     }
+
     set_owner() {
       chown -R "$OWNER" "$1"
     }
+
     check_out_commit() {
       timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
     }
+
+    # Formats the data volume if it is unused.
+    step_disk() {
+      local disk
+      disk=$(find_by_uuid)
+      if [ -z "$disk" ]; then
+        check_disks_readable
+        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
+        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+        format_disk "$disk"
+      elif was_mkfs_interrupted "$disk"; then
+        format_disk "$disk"
+      fi
+      rm -f "$MKFS_MARKER"
+      sync
+    }
+
+    # An unused EBS sector is all zeros, or random if encrypted.
+    is_unused() {
+      local count
+      count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable. Repair or detach it."
+      [ "$count" = 0 ]
+    }
+
+    # od prints each sector as one line of 8-byte words. Random sectors have no word of zeros, and no 8 words of ASCII in a row.
+    list_used_sectors() {
+      local all_zeros='^[ 0]*$' zero_word=' 0{16}' ascii_word=' ([0-7].){8}'
+      od -An -v -tx8 -w512 | sed -En "/$all_zeros/d; /$zero_word|($ascii_word){8}/p"
+    }
+
+    format_disk() {
+      start_mkfs "$1"
+      # Random bytes can look like a signature.
+      wipefs -a "$1"
+      make_file_system "$1"
+      udevadm trigger --settle --name-match="$1"
+    }
+
+    # Mounts the data volume.
+    step_mount() {
+      check_file_system
+      mountpoint -q "$MOUNT" || lock_mount_point
+      add_to_fstab
+      mountpoint -q "$MOUNT" || mount "$MOUNT"
+      is_volume_mounted || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # replace_fstab LINE: replaces the entry for the mount point in one rename, and keeps the original file.
+    replace_fstab() {
+      [ -e /etc/fstab.orig ] || cp /etc/fstab /etc/fstab.orig
+      awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > /etc/fstab.new
+      echo "$1" >> /etc/fstab.new
+      sync
+      mv /etc/fstab.new /etc/fstab
+      systemctl daemon-reload
+    }
+
+    # Creates the data directories.
+    step_directories() {
+      local name
+      for name in $DATA_DIRECTORIES; do
+        mkdir -p "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || set_owner "$MOUNT/$name"
+      done
+    }
+
+    # Starts the broker, unless that could lose records.
+    step_start() {
+      has_free_space || fail "$FULL_MESSAGE"
+      start_docker
+      repair_time_indexes
+      wait_if_blank
+      compose_up $BROKER_SERVICES
+    }
+
+    # Checks out cp-all-in-one and installs our compose file.
+    step_checkout() {
+      local repo=/opt/kafka-node
+      if [ ! -e $repo ]; then
+        rm -rf $repo.new
+        git init -q $repo.new
+        cd $repo.new || exit
+        check_out_commit || back_off || fail "git fetch failed. Check the outbound internet access."
+        sync
+        mv $repo.new $repo
+      fi
+      cd "$repo/$DIRECTORY" || exit
+      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
+      # Compose then uses the original here too, with the same project and variables.
+      if [ ! "$COMPOSE_FILE" -ef docker-compose.yml ]; then
+        write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+      fi
+    }
+
     main "$@"
 - path: /etc/kafka-node/support.sh
-  encoding: gz+b64
-  content: H4sIAAAAAAACA508W1vbSLLv+hUdrSayCbJsk5DARJlhiLPDCQE+ILN7DjD+hCWDFlvySDKXAe9vP3XpbrVkk8zuQ4KlvlVVV1XXrVWUYV4OpzfjotUWj9ZtNplP42ER50k4EbbTs8UH+PPl86eT4Zed48+DY1s8PYkyn8dW8ZCOrIVltAV+XI78m3B8E3ppFsX+OMunYVkm6ZV1Fxa0zDBJyzjP57MyjmjJSTaCpXhFi/8ETmsZkDYunMflPE+tqzyeCe+P4h5auIvdhPLlS3EG71p5HEbD6/ieken1N0WvbYtAdHviAqBXzQRKFglvJxVeed8T3r9gRN8W3gH83bB5OGIuvEi4woWx4ySNhpcPw/k8MVGJkuKmsOh/QORycpPAtCPhR/Gtn84nE5hffP269zGwncffDve/fhkM8REolsYLWDAT0DMZxYTwmXB+Amj74gKf4vuktJKxaLWc1t1IeHfi/fv3ABotBhT6AMi1fxTldZxa4zABwhXxbZwroMR1eBtDa1KIyzy7iXO3IEg64mNchqNrHChG2exBhGkEtL7MsnJbOK1JAVgA3mkmDna+DNZPBsd7O/uClwWi3If5VdG2gSBWPLrONEAGjdJwGjdohIgg+SdJCpPHMOrx4+C3vd2BX0T+/W20sCUmctNhduAnGiqSVNLzdhqvpb0fRZThdLTjTD1aUUJi047r+f9GQ4HUF3IBA2jbWC2CDZGPoge4GBMTKri4SCJvVOawqZeaRZDwsOG9bv81PF4Divi40a/Y57wLLPQkRvMSH33hjcVGfYGiSaxvor4CZYZ+UnBnIOdP1kL0P1RsWJd1Xq7aZ7nFEiWWt0y4MOas622F3vhiDUVgdB2Pboa020Pcy/By0tzmgsFGIdFCoReaMUcJb0/032yt97v9dg1TZiS1vS9olqAm1IQsEre3KQXGdrCX3HFDwHzfMzed5cPhlQoxTxX8HXEcz8IkFwgHy0VSdmzNEVJpFOF0NqntUxGPyiwH2YLHG/nHki9JE8AzUF943lVcFn8uaTUeBz1baiYfEGu3rSgSyTigvbgsgt7mZxDSeVoGb3p9UZRhOS8CVB7GVMsjiptkhlNL4Dyx+brdfmY07gD1wy143d3aFO96W31QBEX8h+iKahZfAAgwjTkvaKA2M+VqGGyHutoSh95zGDCpk2Io+XSK3eWZQb9nGRwlcAqg5j/8enBa6XxUOlNsA0bGndc92stcodTuhebmcTIBqXgoynhKiwHjqQn1SoYc4aovBAjaqsYar6F2xckFTy7CUvAQ0MuFwD5xhMyHapf5bYGcdcOoDwlfRv8mAvb0ZnpJ60x4yE8gWHCCmejSsSFZndcaZSloqLQgUAqRpaT1c1iTpK4jvmR0SMRTgGF0Dcd3Ll4lFXbq+F9Yx18PAj+fp8aJb52c7pwOTgIH2nxAclZYiM0Q4E8mQ9xTUzvEk/Ah2OiyJcFEGZWgO2Eqj/mvQPNE8PwA4tSK7+OR2PogaAFYO43zDskZ7hIN8VKxpQ6OqfDysXAYKCueFLHFnbaQumUezoSLZ6roueJ0cPzFIjgFzDsk4ImPYRZa7TIc3XjZeFzTokiOCo9JDHrSoWeL34Jk0A/xXrx+1xU/cWexBif6Nv9G+WZexwWGsACRqMzmoHhqC5tnEVE1S0dMz4p2RZnNRLUfHvZ7nmiKGOb4iuA4wdJcDZpqUqFaVL9NnQjPSsK7FeOq4ahpqAvq+pPTwdEJkbwjmpYk/teJ01vcZ9AJsziNwKpE8w9G2yyDan31VnKBXL2HuiSblUmWkkXJA2H7LkGd3zTPe4dHsQaSqxFaIKrDuyyPYAaCV1qGBMAjgoazSDLCS/UCO/0oFjyfloPKjnXxnUuTImF86M59FcTNxR8Pj073Dg929ocEhrdgQIxtqO1CWMYBaxgB1jdQHaU/qFZj6+kF22HY1rCOkGuQ4B9UMxIMxuwdDIGpDsD2f4hRBXYlPfofXvbQ3onVfMBwV7Y5o8S4mrAyvAhCEB22pIDhzTlg1gKwcAv/94o/toXvu23JHMYm90wmiAPVYliq1ABGLq1pG+DAWmA+Izs5PamcdTdTEidJUa5k++eYmyhNdFbUZ1ZsWKP4cttpvW/2a5uWSHw/y4DRfj38MgBVjDr84+CXvZ2D4afjw4PTwcFHPFbJ4wpHZQJ6fX93uLO/H+wiegQvr2ZS0lkDMrzso/EOWEukUNR+ti1WltCkOJGaz+DURSrh6QqDnb6w18QFu1dl/lBT+WTvx6gXTwa7hwcfT8QrGApKkFUvMPbP2300/YFSVZ/3emTbtJhY4W4oasDRloLlROvRRBsgFWUyjTMwtHtvxGVYXKMpbpNC3Hgv9Xg5mvnOY8/f9v0Fyiy6fTVLmdEdZdMp+EWsnR9mMVFEvKx3nMLRyjQRzgBND/A0zUMY5IgdsLukvBbFPMrglIXTuAzRMYym4m23S3raGoVFLAAsbwH8Q/q+LbTWFz/+iL4yu4mNE5ba4Bho02EwJC1Or1Chwcvr7G7ID0jtPmoOaC6zbNImFYq/9D5gEyA+ywAYcFjIQGKDDOUQ55f2RJwX6k0I8nA9L6PsLoVXd2E5upZj2kwzmHOtLYAfJkpf88u4CDGioBuU+fVCGPRnoRwSZWoKxZ4X4RXwr3F4IWWeEKYnifCZ5/2ryNKLJ4nTEyFLLkin03lyHklMfV/4TwuWAuL4zddS3TEkpIJd1vFyFwrX1DbEX+9Ql+CJ6/TotLXlcfuu0j41sQPlLVHr2Zr+QA69i98+6q3GbsglTuDtDPQli1covfp1dG6Q+5rUwgXNHaM1767JamVhI8kkRY8GmWjYQmQaSnEMi5shxxkKadIArZU4vunKpbmHF84S7xZ6gn4GG5ZsjQINNA8JHOfC+eXw8PTk9HjnqCmbpIDNdVjVJFFhwT/QNFKhAsM4LQOm9kKdJd4gFa7vfRCD4+PDYz/6URR+Z+28lYDGb6G/ewHs2lnzz3v+DP32AnWul+rIh1LZsJwtlSH81Orw8Zfjw8+D4+Hex232NrR6JBcIRDeKc3CfZ5NkFCoXJ7wDU/aTe15irMk/AlZL8OyCgw4bJ5NXryw5ooBlCvhVtpw364j2urDXbTgMwQwAw1q3FvNLoGjL2VwXm+1ax7FoOa/Fi38Lfx+0bJxvC0LabwuwOlHpwmJoPAvsqaZ9L9T6bTEJr67AOoBuCwsOHZbalhzcFrMcPTX5CGTJxvAfKjxbzBRiMjgFHtuEYLBpCjmxmkI+PjtFmMeCqOlV1ASOxkgFiEEy+hYfcofvsB4dgguawWC1snwIXBf24495kseghEfAX/KcL0n/k2cKv3v6lMcxXomqwHkEIwqOudOdPbCjPB4tSIV4iXCgo4zWLQQfXy61gTGM7Uc7p7+CT41/bPE/O7/tDMkYsB392yaoXRwswScTFFcZslXQUCzgUieFJw0GicyigR2r5sY81TH3kZGAcy4Fm0Qajx1bKoU/M0AnnslZ5KktXCLmdVaU287/HYLEDI5AaHb39wYHp8Ojw+NTkAQStCK/zUE3byBVYYvF+5cbrjDJpufXPn2cFvG0HpuiYFkxypNZGSzPKy1zcIZBMeICZM3RGLTmWuZyvDvMorgrn3c+fd4ZGigcgoG8e8rhv3UMHnOARCFuOzgvbhODY4sVs2P0l7TM/2XZZ0KO4gcMEZMZAAvFH/Msn085/FeZyp21iijbrNF8MkP0W99lxkjju+FoMgdeyA1ikaJidRWwEtUDq/DgkXAPkFzUbVucfz6PXrmmudZqUZN4H4g3bMfhTLMYbYemUOr5veI6Bjk/t+wKgzr9K1D0Fqzkn7aNYRpfqn9fCrwC//6TcM8uXDpwMSdi8LnBMLPJHDRQEfjzIvfpvT9JLn3u7I8miSd7oDyxMN2J22lnGt4PpyGezxT06r5+9+btppFKUbIXpxiCpBDInagUyQvFEsoWk0elVCaVX61WR2DRg1IEneoJwNst0XbdPfxydHgyGO592fk76Ag8mGhLVBTCUgNmkkG3JZaehMGuVpNd86niZQ5eyY5Ew4ZyVKv/svN5AI4pHi4NDL2xAeSnvX2px6pph3M2ECsDf8oOqJphPsPouufN0DaZJkWBR4fnARxxyS/J8DRxXlj4fphMwZIspHZSi3Fciq0++pnHmpg/25pvyEOkoRIhINAMxRwQch8fOyfocHYG2GuxcJW3bFpRzJAdlkepO1frWxXwlCvNClRZSDja/t+dnkMxQJhJh4qYl6dhDgMM/7+DHeSRhZHER+3Ye0bMXFul8cSMF/Bsy90QPo5j6T7MGHd5UsZA5em81BkDGWoE6L1EbwxJB+r4DxzdMOORP5uxyKbjoVwHIk8lXnCu8YMn6UoRYRw8Q+ZQCHAcoUZr2SIpTbY3nuf9rqGgCRZAsGmJE86NlywUU8SXnIQxbr0Mm5LFvvJ0pUl4weEsz8DvKJ4/bJUc4KBvLyWhq09ssMssiej8g798/M2IRf8V3oZtI/fm40jfgV4Ui/Bvw5y0IxlYfhSWoQ0MM1axZBnf4/eK9DLsIjeEIWLn6CYhiYXZ7Urmgf4cJfLgfcCtiGjlIFTBEtN7JeQYC70nERw1yZSMGCOzK5mhnoWQwKIzOM7jeFjMwpFh/jifvu7vD78MTk5Qt3IQPxkPLydheqO4ARw9GHSjFQ0sY3q54azENJFiu9kNqi4AdZxczcHK9ULNcI2BUkQko/KfSFyBF4vp9879GNgEE5dsklLWQM4eziPoxSM6SdauNqUKzRkHioQQVM4foGphF2OrevUwFiqqMZrncK71xwVwx1VBkCAAHhyW4l69BWRWILEEtRmI0bihHVEtrNfViKwY9O0xCBqruBeroBpNZ8/TVVLsYT4d6kmT8XgO3neh7bpvE4M5xJiB+AOeCVQP3BIQjzJ4lHsB1sR6OA3/zFJwr+b3HcyyIbfNUxDPZIIKNuguNIr6sAIGxIRPM9GM/wWcQ1Mi0DYOBs63KsZYlf9tzoBnUbuSDfDwZAAJFBbQM4Q5gN0L4XB2viM+gYxhrNXM5JtlBiCN83SOlq0CpxI8SudeZxNwvzOAEAQAtEtH7JSyvsEsfZBgGEvbFlesEEY6k06csKp+RfVQWb4VY2ErWfPWy1NU8YxG5Vlb28w1q3Q8RTxw1FAlip8EloNMDDI7vUZWG5OEtkPT2hyVVLETcyYDDozC/RnnWRG4v5+J7sWa4wp8pvBX4IruY28TDJiwGCWJeofRkrcXnfbjO3C6VTnNLVbUvBPeHearq4iL7Tt6CYy5+I6e/anlVNPiZP6MikkqArPLqouX2Dq4S2Yx/AbdSI/T8CY2s7n8dg5cFUZT0J3J1RUwCMlTyTY3MJo3xehXIHMpJCWk86WN0kgQP5eJhm1oZm6tMIqGZTYcA9SX3xhHLVVmd+noqbY4TCWLyxIG1UHnlTvia8rTUQHDgiJGcFAxDDJMDRYcJdvoXScDqnC8Guz+6n2zC4enbnnJQIPvOn3xIuC3rjn8gzkBuJgqYob1ZUttJBvT28Zr49Hwl6IwnmYpmOKTLIwqtZYTNye18gzc3boX/3HndGf4ce8YnPPD470Bp2eayXVfejRsSYLxjiGYH+bbP1w1esjigsN/HGD9GdEQOGsIxijsUWMyaZEQtAW6EWUTUpmg41EdI8w7n4LTLLpv31rKtJb5OBOzk8Hu8eCUEVKhDPt3Wjzo2DrFp4MKjvIXqT7JE+8F23JAaB+UZRpP/BxOwGzq03lAu6YWJlwoJKjeLOdIp3EZoibGFdn4Ry/ddbUvAI9mQC2+LyUBHk0X8Ad/beFTGhh7ALzoGtjLRCLPQ7NYmz1o+YwjUYniKe4VCmapwivi1norZJEPbWRN49FMiKodRb2kE7Z/wUA0Iw7WXZiUlbVo+J+OjCOfDI7xtDqReSmkayXLy7a1D8KQ3cb5g0f6BisJgC890mX0hj1EqWVkKWOz/rJWU3Ny+PV4d2CWmVSOGEIELF9BpUDkFLnKeCMJW3rJtl3tIr/00Mpf1C3nejpILaITvHXBr47dJjlkMmaptMV0R6Sbau5EU5M8B0jd2DfCCdLwqLmQ8lVNdh8b2ywDVv6CpJmyfypiaDCHbWoWAhwmVZE8REcTmyt6l4gtJXi5QTnmqwm1WFrMIJQMtQWua0Tp8YkOLvzFZKQ0sdjssuMl52GGYSuS56m8c6a80ihUogGOK1ozMTq/RtnVEHURQIg1yONEBS5sR05Z83EAho2uTHIaWQUptTgTb6pKO3+/J7GRiRQR53EZYkS2jupCYmYEZFU1ijlQSj7WfpEthwYf7BgGEW3n8WgwOD754QextkApfRE03pHgm8vSbGrXONDL4VkzyabrLCsaalOyWp6mqjN2z/fXfbFYGfxG9dE4j3QQexYCsqCsI7EuMwgEFK2gczOBQ4gJM5kSuCoGgnl3z0OdgJG7KMZQ2Sk8xCnsOttheCJJ30A5SQeHw/3BzkecSGXGWl7viWKl7tL2G4yP3InORmBjsH39Yu380tFZwPNL2zLEwSSzTkJFMeYCLmMzfC6FRu40PQ11DtD2j+VP8JzU8v4Lsqs1Gk97RW42zyjRvH94cuoBg6gqQl5HmjCmhlO7XF96eaNb2sRHA49L1CuE7VrG4Lys4D7/fH7yytV5kvO0SrbOOc5kWBaanFSvodjoGQ4i11GBH6I+UC7XSlJWFKuRSGiOl8UxhnKREd+7NHheEoe/HZ4CixKt2Q6QgwWSz3nE4dueKaGLjthFLgMDvmAPHtT/uvh4cCLwVAdCYFwCa4A6JkzNA4urn1w4unEbwWeL0LEO3BMKZmP9J3sSEr2OSxqlxgdNXSqjTrUTmBYJ+QZBNiaY+RxxZfmEqWooAEUh5FuB5KXKG0OXBv8W1TZgI/CmJK3cwLa4UMpbIST9fFwZq09UoAEIB+LbEXsIFLpKE8wyLhVAxBPQSB7nnwuCWRXu6rABlepy0dg60f4um0+wpg6rdaiQVnFRlqohkpAd4TCY2rGsrcfVWFzPhfQInDUKu5wJh8gTiLWzF6BMzsUFVg8o2ZTSgF1sUyrsWukxiWaWTh7qG70uLh9EEnXsFfsjx/9lRVVjfrVDSqVgW60YWZGGioSm4QNn/6dZHkvGBnIxd4LrWt83oDuWlqNARAAHB3VkiA4wqWAk8oIcjoDCFLwkZySQRT4/gEmcjB/WFlVVFRbUmWNgS1ockJYveEpiT2CBB9xjrqt5yOYAN+eGUOolgQlygg+xBnLr8q/wKkxShHYC53rg6ror5kaO8xZ8PiXlg0f1Zkpw9NsoHofzCWajaBpXVjQ79ER7M4nLWM4mJA4d5reOQqXDKUdXDP65d2rpsUDjvzYw4AwmmURvrLaVZuDOjcFoqZ0PS/yyMudFJ8Lvp9h3W/xEx0Hrp6Cz9ilEqx5etXrnxVPrPHrV7qyBVIPJ2lHLBOf9dhsODIt0vfByeRAgPNtU+MTbU4Y3MUZi76jwHaWWQFsXd9cJbBxfkcoyAShoYd7WIstMIzOaaDBuddFIk5kTsMM1h5tKIwJOpdxMXMyylHIoGLwFjdBiI0LnIOSItizT0POuyqFWJtSjtoKkXUfW1IoqAlCjpiWnHVaAYip3SqPFyU3VVit0pPhQvVnjPSKFiNjK7CjI2+6vgy87fKIpsV4+dCi1W5u0zjlyOo8rdYQjZ8XUT3Vq9HSWRBDTzmedWQZ7+BCgJQhsRK6qmhJpYRYA2HVY7SpEw0V+DR+wYJMnm5ezeSlmeQbiMC3MUiAS5++mVb/l44PaoqUw2CFtWYmf5ymw2nXzi/qrtNyyxaSm1kaThgK0SsoZTEYJ1qy5mxymIEKmQG39Hou9yVBVJHgV2LI0peU88lx/+9uagxbdAlhbWmjcIF1WSSA1Q+2wqFiKIKg66aS7honzeobTzSFzbUPXN6bmP3PxvNn+zeBhg5pMb52vNw1SGfIxS3WqJK0ZCWTlD+cYQJ6bFwRErWV7qTBC4ye6FtneKdXHcyHSl52Dnb8DpEc7Jyf/ODz+iLUrcOaE0TRJt7GgcWUA7cmivJ1XnIynot8F8RDgt3ufhSeqOq2tbrfrS+e0EOeWR0EBDwbG6QgtKvvPm1+hI3KvqY1q6BhVO5+Hv4IdcwKuKswVyTIGZ3f/K5zYxy9p1G9c+BL0O/1O92URA5RwFB7lWZmNsgke7oPdr8d7p/87PDo+PD3cPdz3jvbBGTwd/PN08RJ0wWQX9ARYheBJoZZETOXZMxDuR9iNF0/hBLMmD3jdFmB31faQqgamNdgCBmaBn81K8w5UVRrhYHsVYZBXZ/AlBbox+5ekCaUAqrejqHrQl375mIDFKRmZlGbVSsVjOOE4LuEYk7fJbB1Mr6akXyjkI1QK+OA7Kgj+v7ZesVGjIerFP52H6QSjxI1rOsudFDWaLIt1ACumVLRqro5BX9FhX9KcKKhPywEXM7iqkhMoeVj40BGDdAIWAlvr7CBwNTTG4/AdaJdoPkKGpnwx2VAyoeLDAY41oUDXk9Od1YtQlpVJj0yDRdLNWg/ZRV2ABq4oMfj1XrxvMd5lporsV5RXgyfcajk/4WXv/jt93du4L6amp5oODMzJuegiiRF2Fp/39veXT5wq2b8y96QVzXJs+35c8ANINhWqzgC9CUgKqBF3+QahPJ2qOQw5MUpVLGm5DVW1inpmHjeLEyoa0EB5U34ahwXWTFA6vIpaiw+BqOi3TKxaiJ6uB6pwLV0k/N6A1cQ1yp/0JqvarudobSFdr/LsblwYecE6brNRbGQN28BL794YnwLATSDjaYJ3dathRfJnbIzyQdO321/0iSDZ3a6Iq9encDHqaPViYclJORIyFh4G26QhYfOdhn51Px5vdcn78CMBbq1MHVTMYGjZSQIaL9h6p69OVWVMumyIu2wipN+kS8Cztduq6KnawqUI/18twELTwbQN1N0jZYMtmwUri524ypJqncwYFubaatVa8iSleijKYBnxr5e63gk9cDJoasLzn5s0Y2F+bYNXMcGpo4KWuELF1nWh0vVSQTkyURKMs+GzH9UnrF20NyV9RQZmWbx95H28276sF7EmzSPFILMAipN0A1fqryqzfKY6vjr6Kt3VWGtl3fiMqhS8P3T1nFE72uCR1TQ0yw2JWJx9rO521Y2USaLzTwXiN5+R8aMNdsq4WrJjUL8mo5eq8gKmD8k2BI7jjxnw7FTSa2mXSFYD6eUc6mUMrXwIWkqmd8kyrC6r6XyD6SfUB8rsTg9z8XzXS6sInoxe6eWNGSnTy6rdzP0iYZd9EywU1tM17n1KYtJPRSt+D5ZVMQpnMQOhKmHQVG+d/b59sdbebp2F3p/wo7Ut2j+1Omtt3z7v2dvi0aaQI/yyz/v2urD5Hio+vrYXvltPkrQV/SQiG/bKpelegG+/tJfH88DHc3s+O7dRJa2Lc7uI4wKfzpzHPl6RWxeLC3qPyGHDI91QLRb4EiHgzvjrgnxpAwSu39H4n51tj9Iyn2xfXPj+Fd6/Ojs/ty/88/OX/pWrqW2wNkOowojLV6wysCCk4yAQcMX925iHkp20nn3sb3vXYKqU1w8LrvToSwd0KZpFJ9s1nJT64Ks2+Pt1wyT36mGCFYD4uYItFZ6Rt6ZZ4YLN7v5+jgUnrnFq0pcL/pWBWRBOSB1dYh2yEcSGPv2uSuspll0ZuLCUl2IYjbUPRtTNRavGyfreHPiZintZTdN3H8S5ujQNHqb0Xuh+pvBXVFFRRnd1SVT9UrS2stGJVobSQ4zZj8oMXDZM5eh60YUJlN7MZoiN+qCvS1WI3w/F1MKa7Wpt3c5X1G5SDIg/F7ZpxgRruf1l7CTmPIo4QVbHawVjwSZRPFLpF5D7lzI4HeK1OnBzBd/yrOJyyE3wNstvZKakcRKd93wL1Jzv+B3xMVPxTWrKciFLzTjaTV9v8KsPBlXRFVNf8zWQ+jX4vxBFNbe+fttLcU3frjPsirud6vInEEaudk4FlHl8hZn2PI7WxeUcq6PjwgQCufu7se3V1zwr5li6wSjZY2HyqCLXKuu2x97MVlebPar4CXFY2f8HgWWfq7xh9emZBu+blaFRBOgXlnRe1bMYkgt7Bf4yrBLiyOL2NapXvGDt6bDRwm4bdzvwlruaIEktF5Vdr9tZwz9v+/x3C/628Wat00roQ1RyQFvesJWPvq0yYxJ9utgNLdnkNsacFeh+2RVPAOCt9AoOK9xO4jOVYAUKGLfR68LYyKrOC/V9ESoONGw4DjvW7b3azRxgGC5o1deC5sViob9iIc8jIV0nXmX5k2gyRShtpEC4x7G2wlu9jbdtd61Kk3KvV4HbEUdwMoSXmBCc49VcMY2nWf7QcavL6ZX+YTZCMs1neH7yNNuevFO1kMkKCXHN8iRYCsExeM0wjffENqtvS0lsdlGCFgsBbzCeuEtqVzUe0SSdA6DsyhtVbcllfeSvtaMQGR/Zam2eSpBBBbDygW3/OlsrYsA9gpdnZKEyrLJoWnZpc4oFHtzBPaY6RasLpG4b3wdIM5GlHh6CIHoIFiOrPn+gF5R8plKABvn4cyXBiivJuAJ+0qb+kQj5naR56o1ApYN0yAlApmAdbl3Dw1v+9PiyqH4BWIOoUMKQIqS6gTN/nsr8tavp1BAVNNNrOo9Hx4cfv+6CUcZfqvEcblkYgzly3Jbo9CVlalATdeQpwQ22vE+N1ouzhnUCnteqKPSkr4O2nxRUoN/VdwYo5VMJBN7/8Nhh720TGAvQJ7xQ/eI39KB28Ur0FjIiktWvU8zTRNbx6i96fJyCM/qaebEoI/x4H4ZM2e6J5F8jgtqRhoJ4/164g8NPrnX2FWa9sHbGmCiWd1pkJ+sfYVoWQeMTTbr17IR/XFjHMX6XhKZAbsVv9ViD+3iEH4cIPLrLWlwm5oe8mt/2sE75sgmOOIlHQa87BYY722M8LwiSOPrlIZjOJ2XiYYahU+LBUlqAxX9PjxpGzxBlmXoWfi/hcLyqpSIKEwA6BqsJIAesop1UPEEl3xbMlEZhHh1ywEta6K+kfFiD9DbJs3QKJ+MnrGv2CO24evvfkKnODZ3I5CO0TJfodczWbfEF1WnxKcsDupW3iihHebyaLuYtur8EtLwbzZX6HfI/NVyP9gR8JA91bJaje4taFdxbcI28KIcm8nFJG6LXe5nM8Lm39a7Te9fpdnp+fxPfy0IITx7u3gwks0Dn89G+BA1ZH9N/5/ff4CgMfkJT/+3iYvHfcykG+P8zqf3LLGh+iOUvyatxAXa1wCrGDSd34UPxXab9z2lSXaY02DKbxSAo+LnBJltqSuxjUPbgkFI68nY8Lb90M95Aefn2fJk/eMoHqSAx7vw1+i997a6qY1eZ199lECF49pN0VAyBV5Q/PN9FY6xmc/Foci0dtgjcDdeoZTW+hdHf6m71XatxmgZu7URzZW2Tq66U8qUgvvxjVMVLjLmKRajaDe2cqgyna9W/Lhe4VUvz0kzg/nlDaV8Bf8v71KOwRlUi7lq1fJ37/ZRhNYK+TRC46usK3MUDzt++7XdedzsbPxfXYf/N5na8sRWF7/rdzdHo9bvRZtwfbW2N4o23va2NN3E83orexuPx2+hys9sNt7Y2xtHGm7dR/O7y7ZvNfi+OxnonVOwbsNJflZBFwZYsDQlcXfTi6e/MJHQUIJUFbCT6HYHLSG504nu6vtehm4MgX7CZWOCpOvSWOvCer3Nz/5lmnkWWlH5rrt673jemglaXJO3/AVUjTeUKXAAA
+  content: |
+    start_mkfs() {
+      volume_serial "$1" > "$MKFS_MARKER" || true
+      sync
+    }
+    MKFS_MARKER=/etc/kafka-node/formatting
+    was_mkfs_interrupted() {
+      local serial
+      serial=$(volume_serial "$1") || return
+      grep -qsx "$serial" "$MKFS_MARKER" && [ "$(read_hex "$1" 126 1)" = 01 ]
+    }
+    read_hex() {
+      od -An -tx1 -j "$2" -N "$3" "$1" | tr -d ' '
+    }
+    find_by_uuid() {
+      local disks
+      disks=$(blkid -c /dev/null -t UUID="${VOLUME_UUID-none}" -o device) || [ $? = 2 ] || exit
+      if (($(wc -w <<< "$disks") > 1)); then
+        fail "several disks have this broker's UUID. Detach the copy and reboot: $(lsblk -dno NAME,SERIAL $disks | xargs)"
+      fi
+      echo "$disks"
+    }
+    find_by_name() {
+      local disk
+      if readlink -e "${DEVICE/sd/xvd}"; then
+        return
+      fi
+      for disk in /dev/nvme*n1; do
+        if [ "$(device_name "$disk")" = "${DEVICE#/dev/}" ]; then
+          echo "$disk"
+          return
+        fi
+      done
+      return 1
+    }
+    device_name() {
+      nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 ' | cut -d / -f 3
+    }
+    device_names() {
+      local disk
+      for disk in /dev/nvme*n1; do
+        device_name "$disk"
+      done
+      ls /dev/xvd?
+    } 2> /dev/null
+    volume_serial() {
+      lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'
+    }
+    check_disks_readable() {
+      local disks disk uuid
+      disks=$(lsblk -dnpo NAME -I 259,202)
+      for disk in $disks; do
+        if ! uuid=$(read_hex "$disk" 32 16) || [ "$uuid" = "${VOLUME_UUID//-/}" ]; then
+          fail "$disk is unreadable. Repair or detach it."
+        fi
+      done
+    }
+    read_samples() {
+      local sectors blocks block
+      sectors=$(blockdev --getsz "$1") || return
+      blocks=$((sectors / 32))
+      dd if="$1" bs=16K count=512 status=none || return
+      dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
+      for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
+        dd if="$1" bs=16K skip="$block" count=1 status=none || return
+      done
+    }
+    is_volume_mounted() {
+      mountpoint -q "$MOUNT" && [ "$(findmnt -no UUID "$MOUNT")" = "${VOLUME_UUID-none}" ]
+    }
+    check_file_system() {
+      if findmnt "$MOUNT" > /dev/null && ! ls "$MOUNT" > /dev/null; then
+        fail "the file system at $MOUNT has failed. Reboot the instance."
+      fi
+    }
+    lock_mount_point() {
+      mkdir -p "$MOUNT"
+      [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them elsewhere."
+      chattr +i "$MOUNT" || true
+    }
+    RUN=/run/kafka-node
+    STATES=$RUN/steps
+    boot_until_done() {
+      local delay=30
+      sync
+      systemctl --no-block start kafka-room
+      exec 9> $RUN/runner.lock
+      if flock -n 9; then
+        rm -rf $STATES
+      else
+        flock 9
+      fi
+      trap 'exit 1' TERM
+      until run_steps; do
+        rm $RUN/back-off 2> /dev/null || delay=30
+        sleep $delay
+        delay=$((delay < 480 ? delay * 2 : delay))
+      done
+    }
+    boot_once() {
+      systemctl stop kafka-node-boot
+      exec 9> $RUN/runner.lock
+      flock 9
+      systemctl start kafka-node kafka-node-boot
+      rm -rf $STATES
+      run_steps
+    }
+    run_steps() {
+      local step status=0
+      mkdir -p $STATES
+      for step in $STEPS; do
+        . /etc/kafka-node/node.env
+        if is_pending "$step" && ! run_step "$step"; then
+          status=1
+          is_optional "$step" || break
+        fi
+      done
+      return $status
+    }
+    is_pending() {
+      has_word "$STEPS" "$1" && ! { is_done start && is_done "$1"; }
+    }
+    is_done() {
+      grep -qsx 'done' "$STATES/$1"
+    }
+    is_optional() {
+      has_word "${OPTIONAL_STEPS-}" "$1"
+    }
+    run_step() {
+      local state=failed error file=$STATES/$1
+      if [ ! -e "$file" ]; then
+        echo running > "$file"
+      fi
+      if IN_RUNNER=yes "$0" "$1" 2>&1 | tee "$file.log"; then
+        echo 'done' > "$file"
+        return
+      fi
+      error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
+      if is_optional "$1"; then
+        state=optional
+      fi
+      echo "$state: $error" > "$file"
+      log "step $1 failed: $error"
+      return 1
+    }
+    list_steps() {
+      local step
+      for step in $STEPS; do
+        if [ -e "$STATES/$step" ]; then
+          echo "$step:$(< "$STATES/$step")"
+        fi
+      done
+    }
+    export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
+    log() {
+      echo "kafka-node: $*" >&2
+    }
+    fail() {
+      log "$@"
+      exit 1
+    }
+    has_word() {
+      [[ " $1 " = *" $2 "* ]]
+    }
+    has_command() {
+      type "$@" &> /dev/null
+    }
+    retry() {
+      local deadline=$((SECONDS + $1))
+      until "${@:2}"; do
+        ((SECONDS < deadline)) || return
+        sleep 3
+      done
+    }
+    back_off() {
+      touch $RUN/back-off
+      return 1
+    }
+    connect() {
+      "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
+    }
+    main() {
+      [ $EUID = 0 ] || fail "run this with sudo."
+      install -dm 700 $RUN
+      case ${1-} in
+        boot) boot_once ;;
+        service) boot_until_done ;;
+        stop) stop_node ;;
+        status) show_status "${2-}" ;;
+        tool) run_tool "${@:2}" ;;
+        compose | check_volume | stop_containers | stop_at_shutdown | watch_volume) "$@" ;;
+        *) call_step "$@" ;;
+      esac
+    }
+    call_step() {
+      if ! has_command "step_${1-}"; then
+        echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
+        exit 64
+      fi
+      if ! has_word 'start services' "$1"; then
+        exec 8> "$RUN/$1.lock"
+        flock 8
+      fi
+      echo "kafka-node: $1"
+      "step_$1" "${@:2}"
+    }
+    watch_volume() {
+      while sleep 3; do
+        "$0" room > /dev/null || true
+      done
+    }
+    ask_brokers() {
+      tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null
+    }
+    list_brokers() {
+      local ids
+      ids=$(echo "${1-$(ask_brokers)}" | sed -En '/-> ERROR/d; s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs)
+      echo "$ids"
+      [[ " $ids " = *" ${BROKER_ID:-none} "* ]]
+    }
+    count_under_replicated() {
+      awk -F'\t' '
+        /Partition: / {
+          all++
+          replicas = split($5, ids, ",")
+          in_sync = split(substr($6, 6), ids, ",")
+          if ($4 !~ /Leader: [0-9]/) offline++
+          else if (in_sync < replicas) lagging++
+        }
+        END {
+          if (offline) print offline " of " all " partitions have no leader"
+          if (lagging) print lagging " of " all " partitions are under-replicated"
+        }'
+    }
+    topics() {
+      tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"
+    }
+    tool() {
+      local tty=''
+      require_docker
+      if [ -t 0 ] && [ -t 1 ]; then
+        tty=-t
+      fi
+      ${IN_CONTAINER-docker exec -i $tty broker} sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
+    }
+    is_docker_active() {
+      systemctl -q is-active docker
+    }
+    require_docker() {
+      is_docker_active || fail "Docker is not running. For the cause, run: journalctl -u docker"
+    }
+    ask_zookeeper() {
+      connect 'localhost:$ZOOKEEPER_CLIENT_PORT' 'echo srvr >&3 && cat <&3' docker exec zookeeper
+    }
+    check_ensemble() {
+      local name script='echo srvr >&3 && grep -q Mode <&3'
+      for name in $(docker exec broker printenv KAFKA_ZOOKEEPER_CONNECT | tr , ' '); do
+        connect "$name" "$script" docker exec broker || echo "ZooKeeper at $name is not in a quorum"
+      done | sed 's/.* zookeeper:[0-9]*/this zookeeper/'
+    }
+    is_new_cluster() {
+      local count
+      count=$(ask_zookeeper | grep -oP 'Node count: \K\d+') || return
+      ((count <= 5)) || ask_peers tool timeout 50 zookeeper-shell \
+        "zookeeper:$(docker exec zookeeper printenv ZOOKEEPER_CLIENT_PORT)" ls /brokers/topics | grep -xF '[]'
+    }
+    start_docker() {
+      local name plugins=/usr/local/lib/docker/cli-plugins
+      sysctl -qw vm.max_map_count=1048576 || true
+      systemctl enable --now docker
+      if ! docker compose version; then
+        mkdir -p $plugins
+        name=$(timeout 5m docker create "$COMPOSE_IMAGE" none) || back_off
+        docker cp "$name:/docker-compose" $plugins
+        docker rm "$name"
+      fi
+    }
+    compose() {
+      require_docker
+      COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"
+    }
+    compose_up() {
+      timeout 15m "$0" compose up -d --pull missing --quiet-pull "$@" || back_off
+    }
+    pull_images() {
+      compose_up --no-start --no-recreate "$@"
+    }
+    start_error() {
+      docker inspect -f '{{.State.Error}}' "$1" 2> /dev/null | grep .
+    }
+    is_running() {
+      is_docker_active && [ "$(docker ps -q -f "name=^$1$")" ]
+    }
+    once() {
+      local marker=$STATES/$1.once
+      if [ -z "${IN_RUNNER-}" ]; then
+        "${@:2}"
+      elif [ ! -e "$marker" ]; then
+        "${@:2}" && touch "$marker"
+      fi
+    }
+    write_immutable() {
+      chattr -f -i "$@" || true
+      cat > "$1"
+      chattr +i "$@" || true
+    }
+    stop_node() {
+      systemctl stop kafka-node
+      stop_containers
+      echo "Stopped until a reboot, or sudo kafka-node boot"
+    }
+    stop_at_shutdown() {
+      if [ "$(systemctl is-system-running)" = stopping ]; then
+        if is_docker_active; then
+          docker stop -t 120 broker || true
+        fi
+        stop_containers
+      fi
+    }
+    stop_containers() {
+      rm -f $RUN/full $RUN/stopped
+      is_docker_active || stop_broker_process "Docker is not running."
+      compose stop
+      rm -f $RUN/full $RUN/stopped
+      flush_volume
+    }
+    stop_broker_process() {
+      local pid
+      for pid in $(pgrep java); do
+        if has_kafka_data "/proc/$pid"; then
+          log "stopping broker: $1"
+          kill "$pid"
+          timeout 120 tail --pid="$pid" -f /dev/null
+          flush_volume
+        fi
+      done
+    }
+    flush_volume() {
+      if mountpoint -q "$MOUNT"; then
+        sync -f "$MOUNT"
+      fi
+    }
+    check_volume() {
+      pgrep containerd-shim || find_by_uuid
+      if is_volume_mounted; then
+        has_free_space || fail "$FULL_MESSAGE"
+        repair_time_indexes
+        lock_if_blank
+      fi
+    }
+    repair_time_indexes() {
+      local segments
+      if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
+        return
+      fi
+      segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data."
+      if [ -z "$segments" ] || is_kafka_data_in_use; then
+        return
+      fi
+      log "deleting the indexes of $(wc -l <<< "$segments") segments, which Kafka will rebuild."
+      xargs -d '\n' printf '%s.index\0' <<< "$segments" | xargs -0 rm -f
+      xargs -d '\n' printf '%s.timeindex\0' <<< "$segments" | xargs -0 rm -f
+    }
+    list_damaged_segments() {
+      local files
+      files=$(find "$MOUNT/kafka-data" -name '*.timeindex' -size +11c) || return
+      [ "$files" ] || return 0
+      xargs -d '\n' -n 100 -P 16 tail -qc 12 <<< "$files" > /dev/null || return
+      xargs -d '\n' tail -qc 12 <<< "$files" | od -An -v -tx4 -w12 | paste - <(echo "$files") |
+        sed -En 's/^( \w+)? 0{8} [^\t]*\t(.*)\.timeindex$/\2/p'
+    }
+    is_kafka_data_in_use() {
+      local process
+      for process in /proc/[0-9]*; do
+        if has_kafka_data "$process"; then
+          return
+        fi
+      done
+      return 1
+    }
+    has_kafka_data() {
+      [ "$1/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]
+    }
+    has_data() {
+      [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
+    }
+    instance_metadata() {
+      query_metadata "$1" || fail "the instance metadata service did not return $1."
+    }
+    query_metadata() {
+      local url=http://169.254.169.254/latest token
+      token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token) || return 1
+      curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1"
+    }
+    group_state() {
+      local state
+      state=$(query_metadata autoscaling/target-lifecycle-state) || [ $? = 22 ] || return
+      echo "${state#Detached}"
+    }
+    warn_of_group() {
+      if [ "$(group_state)" ]; then
+        echo "warning: this instance is in an Auto Scaling group, and a replacement would not get its data volume."
+      fi
+    }
+    step_packages() {
+      if has_command apt-get; then
+        dpkg --configure -a || true
+        if has_command chattr docker dockerd git mkfs.xfs nvme && [ -z "$(dpkg --audit docker.io)" ]; then
+          return
+        fi
+        timeout 5m apt-get -qq update
+        apt-get -qyf install curl e2fsprogs git nvme-cli xfsprogs || has_command chattr git mkfs.xfs nvme
+        has_command dockerd || apt-get -qy install docker.io
+        has_command docker || apt-get -qy install docker-cli
+      elif ! has_command chattr cmp dockerd git mkfs.xfs nvme; then
+        yum_install diffutils docker e2fsprogs git nvme-cli xfsprogs
+      fi
+    }
+    yum_install() {
+      yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"
+    }
+    step_secrets() {
+      local name file=$MOUNT/.kafka-node
+      umask 077
+      touch "$file"
+      for name in $SECRETS; do
+        grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
+      done
+      sync "$file"
+      has_word "$STEPS" metadata || write_env ''
+    }
+    write_env() {
+      local text file=${COMPOSE_FILE%/*}/.env
+      text=$(cat "$MOUNT/.kafka-node" && echo "$1")
+      if ! echo "$text" | cmp -s "$file"; then
+        umask 077
+        echo "$text" > "$file.new"
+        mv "$file.new" "$file"
+      fi
+    }
+    volume_id() {
+      volume_serial "$(findmnt -no SOURCE "$MOUNT")" || true
+    }
+    has_own_data() {
+      has_data && ! grep -qsv "$(volume_id)" "$MOUNT/.volume-id"
+    }
+    lock_if_blank() {
+      if ! has_own_data; then
+        step_directories
+        rm -f "$MOUNT/kafka-data/.lock"
+        chattr +i "$MOUNT/kafka-data"
+      fi
+    }
+    wait_if_blank() {
+      local name
+      if ! has_own_data; then
+        lock_if_blank
+        pull_images broker
+        docker stop broker
+        for name in ${BROKER_SERVICES/broker/}; do
+          once "$name" compose_up "$name"
+        done
+        wait_for_cluster
+      fi
+      volume_id > "$MOUNT/.volume-id"
+      sync "$MOUNT/.volume-id"
+      chattr -i "$MOUNT/kafka-data"
+    }
+    wait_for_cluster() {
+      local brokers='' partitions='' others=''
+      if has_data; then
+        { is_peer_listening && find_brokers; } || fail_as_lone_copy
+      else
+        retry 60 find_cluster || find_brokers || fail_as_waiting
+      fi
+      if [ "$brokers" ]; then
+        retry 30 check_partitions || fail_as_blank
+        sleep 3
+        check_partitions || fail_as_blank
+      fi
+    }
+    find_cluster() {
+      { is_peer_listening && find_brokers; } || is_new_cluster
+    }
+    is_peer_listening() {
+      [ "$(list_unreachable "${PEERS%% *}")" != "${PEERS%% *}" ]
+    }
+    find_brokers() {
+      brokers=$(ask_peers list_brokers) || [ "$brokers" ]
+    }
+    list_unreachable() {
+      local name
+      for name in ${1//,/ }; do
+        connect "$name" true || echo "$name"
+      done | paste -sd ,
+    }
+    ask_peers() {
+      BOOTSTRAP=$PEERS IN_CONTAINER='compose run --rm --no-deps -T --entrypoint env broker' "$@"
+    }
+    NO_LEADER='Leader: (-1|none)'
+    check_partitions() {
+      local has_this="[0-9,]*\b$BROKER_ID\b"
+      partitions=$(ask_peers topics --describe) || return
+      others=$(list_other_replicas "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" "${LOST-}")
+      [ -z "$others" ] || has_own_data
+    }
+    list_other_replicas() {
+      local name
+      for name in $(sed -En "$1" <<< "$partitions" | grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
+        has_word "$BROKER_ID $2" "$name" || echo "$name"
+      done | xargs
+    }
+    list_awaited() {
+      list_other_replicas "/$NO_LEADER/p" "${LOST-} $brokers"
+    }
+    fail_as_lone_copy() {
+      fail "this broker has a copy of its volume, and no other broker responds. Start the other brokers." \
+        "Only if you are restoring all of them from one backup, run: sudo rm $MOUNT/.volume-id"
+    }
+    fail_as_waiting() {
+      local down
+      down=$(list_unreachable "${PEER_VOTERS-}")
+      fail "waiting for ${down:-${PEERS%% *}}. Check its instance, DNS record and port."
+    }
+    fail_as_blank() {
+      local state='no data' advice='Start the other brokers.'
+      [ "$others" ] || fail_as_waiting
+      if has_data; then
+        state='a copy of its volume'
+      fi
+      if find_brokers && [[ ! -v LOST && $partitions =~ $NO_LEADER && -z $(list_awaited) ]]; then
+        advice='Attach its own volume instead. If it is lost: sudo kafka-node elect-leaders'
+      fi
+      fail "this broker has $state, and would erase the replicas on broker $others. $advice"
+    }
+    step_elect-leaders() {
+      local brokers partitions down
+      export LOST=$*
+      if [[ $LOST = *[!0-9\ ]* ]] || has_word "$LOST" "$BROKER_ID"; then
+        fail "name only other brokers, by id."
+      fi
+      if find_brokers; then
+        partitions=$(ask_peers topics --describe)
+        down=$(list_awaited)
+        [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
+        ask_peers elect_unclean
+      fi
+      STEPS=${STEPS%verify*} boot_once
+    }
+    elect_unclean() (
+      local alter='run_tool kafka-configs --entity-type brokers --entity-default --alter'
+      log "unclean elections stay on until you restart each broker. If this fails, run this again."
+      trap "$alter --delete-config unclean.leader.election.enable" EXIT
+      $alter --add-config unclean.leader.election.enable=true
+      sleep 5
+    )
+    note_few_replicas() {
+      topics --describe 2> /dev/null | grep -oP '^Topic: ?\K\S+(?=.*Factor: ?(1\s|(\d+).*insync.replicas=\2))' |
+        xargs -r echo "note: a restart takes down these topics, which have too few replicas:"
+    }
+    step_verify() {
+      retry 90 is_broker_up || fail "this broker did not respond in time. $(check_container broker)"
+    }
+    is_broker_up() {
+      require_docker
+      connect "${BOOTSTRAP%% *}" true docker exec broker && list_brokers
+    }
+    step_schemas() {
+      retry 90 create_schemas &> /dev/null || create_schemas || fail "could not create ${SCHEMAS%% *}. Start the other brokers."
+    }
+    create_schemas() {
+      topics --create --topic $SCHEMAS --partitions 1 --config cleanup.policy=compact || topics --list | grep -xF "${SCHEMAS%% *}"
+    }
+    step_services() {
+      local names name output problems=''
+      require_kafka
+      if [ -z "${IN_RUNNER-}" ]; then
+        compose_up $BROKER_SERVICES
+      fi
+      names=$(compose config --services)
+      for name in $names; do
+        if has_word "$BROKER_SERVICES" "$name"; then
+          continue
+        fi
+        output=$(once "$name" start_companion "$name" 2>&1) || problems+=" $name (${output##*$'\n'})"
+        echo "$output"
+      done
+      [ -z "$problems" ] || fail "could not start$problems"
+    }
+    start_companion() {
+      pull_images "$1" || return
+      require_kafka
+      compose_up "$1"
+    }
+    require_kafka() {
+      local name
+      for name in $BROKER_SERVICES; do
+        is_running "$name" || fail "$name is not running. To start it, run: sudo kafka-node boot"
+      done
+    }
+    step_kafka-manager() {
+      grep -q kafka-manager: "$COMPOSE_FILE" || return 0
+      sed -n 's/^KAFKA_MANAGER_PASSWORD=/user=admin:/p' "$MOUNT/.kafka-node" |
+        curl -sSfm 20 -x '' -K - localhost:9000/clusters \
+          --data-urlencode "zkHosts=$(docker exec kafka-manager printenv ZK_HOSTS)" \
+          -d "name=$CLUSTER&kafkaVersion=2.2.0&securityProtocol=${SECURITY_PROTOCOL-PLAINTEXT}&pollConsumers=true" |
+        grep -oE 'Done!|already exists'
+    }
+    FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
+    STALL_MESSAGE="$MOUNT is stalled. Check the status of its EBS volume."
+    step_room() {
+      rm -f $RUN/stalled
+      if read -rt 60 < <(write_to_volume > /dev/null || true); (($? > 128)); then
+        touch $RUN/stalled
+        stop_for_volume "$STALL_MESSAGE" KILL $BROKER_SERVICES
+        return
+      fi
+      is_volume_mounted || return 0
+      has_free_space || xfs_spaceman -c 'prealloc -s' "$MOUNT" || true
+      if has_free_space; then
+        rm -f $RUN/full
+        restart_stopped
+        restart_failed
+        return
+      fi
+      touch $RUN/full
+      if (($(measure avail "$MOUNT") >= 8)); then
+        stop_for_volume "$FULL_MESSAGE" TERM broker
+      else
+        stop_for_volume "$FULL_MESSAGE" KILL $BROKER_SERVICES
+      fi
+    }
+    write_to_volume() {
+      is_volume_mounted || return
+      xfs_growfs "$MOUNT"
+      if (($(measure pcent "$MOUNT") < 85)); then
+        fallocate -l $(($(measure size "$MOUNT") / 20))M "$MOUNT/reserve"
+      fi
+      touch "$MOUNT"
+      sync -d "$MOUNT"
+      if [ -e $RUN/full ]; then
+        flush_volume
+      fi
+    }
+    measure() {
+      df -m --output="$1" "$2" | tail -n 1 | tr -dc 0-9
+    }
+    has_free_space() {
+      local limit=98
+      if [ -e $RUN/full ]; then
+        limit=96
+      fi
+      (($(measure pcent "$MOUNT") <= limit))
+    }
+    stop_for_volume() {
+      local name
+      is_docker_active || stop_broker_process "$1"
+      for name in "${@:3}"; do
+        if is_running "$name"; then
+          log "stopping $name: $1"
+          echo "$name" >> $RUN/stopped
+          docker kill -s "$2" "$name" &
+        fi
+      done
+      wait
+    }
+    restart_stopped() {
+      local name
+      for name in $BROKER_SERVICES; do
+        if grep -qsx "$name" $RUN/stopped; then
+          log "starting $name: $MOUNT works again."
+          docker restart "$name"
+          sed -i "/$name/d" $RUN/stopped
+        fi
+      done
+    }
+    restart_failed() {
+      local name
+      if (($(measure avail /) < 64)); then
+        touch $RUN/root-full
+      elif [ -e $RUN/root-full ] && is_docker_active && systemctl -q is-active kafka-node; then
+        rm $RUN/root-full
+        for name in $(docker ps -a -q); do
+          if start_error "$name"; then
+            docker restart "$name" || true
+          fi
+        done
+      fi
+    }
+    show_status() {
+      local replies brokers is_up=true problems text
+      replies=$(ask_brokers) || true
+      brokers=$(list_brokers "$replies") || is_up=false
+      problems=$(find_problems $is_up "$replies" 2>&1) || true
+      text=$(print_status "$brokers" "$problems" 2>&1) || true
+      if [ "$1" = --json ]; then
+        print_json $is_up "$brokers" "$text"
+      else
+        echo "$text"
+      fi
+      [ -z "$problems" ]
+    }
+    print_json() {
+      local steps text
+      steps=$(list_steps | escape_json | sed -E 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/' | paste -sd ,)
+      text=$(echo "$3" | escape_json | sed 's/.*/"&"/' | paste -sd ,)
+      echo "{\"up\": $1, \"sees\": [${2// /, }], \"steps\": {$steps}, \"text\": [$text]}"
+    }
+    escape_json() {
+      sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g'
+    }
+    print_status() {
+      echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${1:-none}"
+      echo "${2:-healthy}"
+      warn_of_group
+      [ "$2" ] || note_few_replicas
+      df -h / "$MOUNT"
+      list_steps
+      if is_docker_active; then
+        docker ps -a
+        docker logs -n 99 broker 2>&1 | grep -v $'^\tat ' | tail -n 9
+      fi
+      journalctl -b -t kafka-node -n 20
+    }
+    find_problems() {
+      local names name
+      [ ! -e $RUN/stalled ] || fail "$STALL_MESSAGE"
+      list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
+      check_usage /
+      check_file_system
+      if ! mountpoint -q "$MOUNT"; then
+        echo "$MOUNT is not mounted yet."
+        return
+      fi
+      has_free_space || echo "$FULL_MESSAGE"
+      check_usage "$MOUNT"
+      require_docker
+      check_host_name
+      names=$(compose config --services 2> /dev/null) || echo "services are unknown, because Compose rejects $COMPOSE_FILE."
+      for name in $names; do
+        check_container "$name"
+      done
+      has_free_space || return
+      check_kafka "$@" | sed -E '
+        s/^this ([a-z]*).*/&. If that lasts while the other nodes work: sudo docker restart \1/
+        t
+        s/$/. Do not restart or replace this node./'
+    }
+    check_kafka() {
+      if [ "$1" = false ]; then
+        echo "this broker did not respond in time"
+        return
+      fi
+      check_ensemble
+      echo "$2" | sed -En 's/.*\(id: ([0-9]*) .*-> ERROR.*/broker \1 is registered, but does not respond/p'
+      topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown, because kafka-topics failed"
+    }
+    check_usage() {
+      if (($(measure pcent "$1") >= 90)); then
+        echo "$1 is $(measure pcent "$1")% used. Enlarge the volume."
+      fi
+    }
+    check_host_name() {
+      local address
+      read -r address _ < <(getent ahostsv4 "${NAME-localhost}") || true
+      case $address in
+        '' | 10.* | 172.* | 192.*)
+          [[ $(ip -o address) = *" $address/"* ]] || echo "$NAME resolves to ${address:-nothing}, not this instance."
+          ;;
+      esac
+    }
+    check_container() {
+      local status
+      status=$(start_error "$1" || docker ps -a -f "name=^$1$" --format '{{.Status}}')
+      if is_healthy "$1" "$status"; then
+        return
+      fi
+      if [[ $status = 'Restarting (137)'* ]]; then
+        status+='. Probably out of memory.'
+      fi
+      echo "container $1 is not up: ${status:-missing}"
+    }
+    is_healthy() {
+      local restarts policy
+      read -r restarts policy < <(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)
+      case $2 in
+        *Paused* | *unhealthy*) false ;;
+        Up*second*) [ "$restarts" = 0 ] ;;
+        Up*) true ;;
+        'Exited (0)'*) has_word 'no on-failure' "$policy" ;;
+        *) false ;;
+      esac
+    }
+    run_tool() {
+      local option=--bootstrap-server words=1
+      case ${1-} in
+        kafka-run-class) option='' ;;
+        kafka-*s | kafka-*-quorum | kafka-console-consumer | kafka-leader-election) ;;
+        kafka-console-producer) option=${PRODUCER_OPTION-$option} ;;
+        kafka-cluster) words=2 ;;
+        *) option='' ;;
+      esac
+      if [ "$option" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
+        set -- "${@:1:words}" $option $BOOTSTRAP "${@:words + 1}"
+      fi
+      tool "$@"
+    }
 runcmd:
-- kafka-node units
+- systemctl enable kafka-node
+- systemctl try-restart containerd docker
+- systemctl start kafka-node

@@ -8,19 +8,16 @@ package enum Compressor: Sendable {
   ///
   /// libdeflate is faster, but its output differs between its versions, and so between the machines of one team.
   case zopfli
-  /// Zopfli in less than half of that time, and about 10 bytes larger.
-  case quickZopfli
 
   /// Compresses bytes.
   ///
   /// The header has no file name or timestamp, so the same input always gives the same output.
   ///
-  /// Large blocks suit one kind of text. With smaller ones, YAML and shell code each get their own Huffman codes.
+  /// For zlib, large blocks suit one kind of text. With smaller ones, YAML and shell code each get their own Huffman codes.
   package func gzip(_ bytes: [UInt8], usesLargeBlocks: Bool = false) -> [UInt8] {
     switch self {
     case .zlib: Self.gzipWithZlib(bytes, memoryLevel: usesLargeBlocks ? 9 : 6)
-    case .zopfli: Self.gzipWithZopfli(bytes, iterations: 3, usesLargeBlocks: usesLargeBlocks)
-    case .quickZopfli: Self.gzipWithZopfli(bytes, iterations: 1, usesLargeBlocks: usesLargeBlocks)
+    case .zopfli: Self.gzipWithZopfli(bytes)
     }
   }
 
@@ -55,11 +52,10 @@ package enum Compressor: Sendable {
     }
   }
 
-  private static func gzipWithZopfli(_ bytes: [UInt8], iterations: Int32, usesLargeBlocks: Bool) -> [UInt8] {
+  private static func gzipWithZopfli(_ bytes: [UInt8]) -> [UInt8] {
     var options = ZopfliOptions()
     unsafe ZopfliInitOptions(&options)
-    options.numiterations = iterations
-    options.blocksplitting = usesLargeBlocks ? 0 : 1
+    options.numiterations = 3
     var output: UnsafeMutablePointer<UInt8>? = nil
     var count = 0
     unsafe ZopfliCompress(&options, ZOPFLI_FORMAT_GZIP, bytes, bytes.count, &output, &count)

@@ -19,25 +19,4 @@ extension YAMLNode {
     // cloud-init's schema requires the permissions as a string.
     ["path": .string(path), "permissions": .string("0755"), "content": .literal(content)]
   }
-
-  /// The entry with its content in `gz+b64`.
-  func encoded(by compressor: Compressor) -> YAMLNode {
-    guard var file = mapping, let content = file["content"]?.scalar else { return self }
-    // The long line comes last.
-    file["content"] = nil
-    file["encoding"] = "gz+b64"
-    // gzip in base64 begins with H4sI, and so needs no quotes.
-    file["content"] = .plain(base64(compressor.gzip(Array(content.text.utf8), usesLargeBlocks: true)))
-    return YAMLNode(.mapping(file))
-  }
-
-  /// The entry in `gz+b64`, if it is plain text and that makes it shorter.
-  func encodedIfShorter(by compressor: Compressor) -> YAMLNode {
-    guard let file = mapping, file["content"]?.scalar?.type == .string, file["encoding"] == nil, file["source"] == nil
-    else { return self }
-    let encoded = encoded(by: compressor)
-    return encoded.sizeInList < sizeInList ? encoded : self
-  }
-
-  private var sizeInList: Int { YAMLNode.sequence([self]).yamlBytes.count }
 }

@@ -10,12 +10,12 @@ package struct BootCode: Sendable {
   /// The name of the shell file with the support functions, both in /etc/kafka-node and in the output directory.
   package static let supportName: String = "support.sh"
 
-  /// The files that stay in the user-data when all others move to the bundle.
-  ///
-  /// They download the bundle. `guard` runs when `packages` first starts Docker.
+  /// The files that download the bundle, and so stay in the user-data.
   private static let loader: Set<StepFile> = [
-    .head, .common, .main, .runner, .failedScripts, .imds, .aws, .guard, .packages, .beforeBundle, .bundle,
+    .head, .common, .main, .runner, .failedScripts, .imds, .aws, .packages, .beforeBundle, .statusBeforeBundle, .bundle,
   ]
+  /// The files of support.sh that move to the bundle only with the main steps.
+  private static let besideMainSteps: Set<StepFile> = [.status, .guard, .containerGuard]
 
   /// The units, and Docker's settings.
   let units: [NodeFile]
@@ -44,11 +44,6 @@ package struct BootCode: Sendable {
     BootPart.needed(by: nodes, in: cluster).filter(\.isStep).map { ($0.name, $0.summary) }
   }
 
-  /// The names of the files in `Steps` that the given nodes need.
-  package static func partNames(of nodes: [RenderedNode], in cluster: Cluster) -> Set<String> {
-    Set(BootPart.needed(by: nodes, in: cluster).map(\.name))
-  }
-
   func source(of destinations: Set<BootPart.Destination>) -> String {
     parts.filter { destinations.contains($0.destination) }.map(\.source).joined(separator: "\n")
   }
@@ -63,7 +58,7 @@ package struct BootCode: Sendable {
 
   private static func isBundled(_ part: BootPart, in cluster: Cluster) -> Bool {
     if loader.contains(part.file) { return false }
-    let isMainStep = part.destination != .support || part.file == .status
-    return isMainStep ? cluster.bundle == .fullWithMainSteps : cluster.waitsForBundle
+    let isMainStep = part.destination != .support || besideMainSteps.contains(part.file)
+    return isMainStep ? cluster.bundle == .supportAndMainSteps : cluster.hasBundle
   }
 }

@@ -24,6 +24,8 @@ extension BootPart {
     ]),
     .functions(.failedScripts) { $0.cluster.hasScripts },
     .functions(.common),
+    .functions(.retries),
+    .functions(.connect),
     .functions(.main),
     .functions(.kafka).reading([
       NodeVariable("BOOTSTRAP", needsNewInstance: .never) { $0.cluster.clientSettings.bootstrap }
@@ -42,13 +44,19 @@ extension BootPart {
     ]),
     .functions(.stop),
     .functions(.volumeCheck),
-    .functions(.imds) { $0.cluster.callsAWS || !$0.cluster.instanceMetadataPaths.isEmpty },
+    .functions(.timeIndexes),
+    .functions(.hasData) { $0.cluster.holdsBlankBrokers || $0.cluster.refusesGroups },
+    .functions(.imds),
+    .functions(.group) { !$0.cluster.claimsVolumes },
+    .functions(.singleBroker) { $0.cluster.refusesGroups },
     .functions(.aws) { $0.cluster.callsAWS },
     .functions(.instanceTag) { $0.cluster.claimsVolumes || $0.cluster.signalsStack },
     .functions(.guard) { $0.cluster.isSecured },
+    .functions(.containerGuard) { $0.cluster.isSecured && $0.cluster.nodeGroups[0].metadataHopLimit == 1 },
     .step(.packages),
-    .functions(.beforeBundle) { $0.cluster.waitsForBundle },
-    .step(.bundle, with: "[a bundle](#the-bundle) with steps") { $0.cluster.waitsForBundle },
+    .functions(.beforeBundle) { $0.cluster.hasBundle },
+    .functions(.statusBeforeBundle) { $0.cluster.bundle == .support },
+    .step(.bundle, with: "[a bundle](#the-bundle)") { $0.cluster.hasBundle },
     .step(.registries, with: "images in Amazon ECR") { !$0.cluster.privateImages.isEmpty }.reading([
       NodeVariable("REGISTRIES", needsNewInstance: .never) {
         words(Set($0.cluster.privateImages.map(\.registry)).sorted())
@@ -230,9 +238,6 @@ extension BootPart {
     }.reading([
       NodeVariable("BROKER_COUNT", needsNewInstance: .never) { String($0.cluster.nodes.count) }
     ]),
-    .step(.bundle, isOptional: true, with: "a bundle with only the monitoring files") {
-      $0.cluster.bundle == .monitoring && $0.cluster.files(on: [$0.node]).contains(where: $0.cluster.isBundled)
-    },
     .step(.services, with: "companion services") { $0.rendered.hasOtherServices },
     .step(.lifecycleHook, with: "`lifecycle_hook`") { $0.cluster.hasLifecycleHook }.reading([
       NodeVariable("GROUP", needsNewInstance: .never) { context in

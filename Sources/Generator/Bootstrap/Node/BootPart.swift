@@ -26,9 +26,9 @@ struct BootPart: Sendable {
   enum Destination {
     /// /usr/sbin/kafka-node, as plain text.
     case mainScript
-    /// The same, unless the packing has compact code, which moves the part to support.sh.
+    /// The same, unless the packing is `text` or dense, which moves the part to support.sh.
     case mainScriptUnlessCompact
-    /// /etc/kafka-node/support.sh, without comments.
+    /// /etc/kafka-node/support.sh.
     case support
   }
 

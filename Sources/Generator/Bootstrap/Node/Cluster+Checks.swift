@@ -12,6 +12,9 @@ extension Cluster {
     nodes.count > 1 && (isSecured || interBrokerListener.securityProtocol.value == .plaintext)
   }
 
+  /// Whether a broker without data refuses to start in an Auto Scaling group, where it would hide the loss of its volume.
+  var refusesGroups: Bool { nodes.count == 1 && !claimsVolumes && !data.allowsBlankReplacement }
+
   /// Whether the controllers of a new cluster register in its metadata log, as they do from metadata version 3.7 (KIP-919).
   ///
   /// Before Kafka 4.0, `inter.broker.protocol.version` selects the metadata version with which storage is formatted.

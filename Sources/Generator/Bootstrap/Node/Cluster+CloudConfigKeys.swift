@@ -1,14 +1,14 @@
 import Catalog
-package import Cluster
+import Cluster
 import Text
-package import YAML
+import YAML
 
 /// What the profile's `cloud_config` adds to the user-data.
 extension Cluster {
   /// The profile's `write_files`, plus a copy of each kafka-node.service drop-in for kafka-node-boot.service.
   ///
   /// Such drop-ins typically set a proxy, which the boot steps need too.
-  package var profileFiles: [YAMLNode] {
+  var profileFiles: [YAMLNode] {
     (cloudConfig["write_files"]?.sequence ?? []).flatMap { file -> [YAMLNode] in
       guard var copy = file.mapping, let path = copy["path"]?.scalar?.text,
         path.bytewise.contains("system/kafka-node.service.d/")
@@ -19,7 +19,7 @@ extension Cluster {
   }
 
   /// The keys other than `write_files`, with `startCommands` at the start of `runcmd`.
-  package func cloudConfigKeys(after startCommands: [String]) -> Mapping {
+  func cloudConfigKeys(after startCommands: [String]) -> Mapping {
     let profileCommands = cloudConfig["runcmd"]?.sequence ?? []
     let commands = profileCommands.isEmpty ? startCommands : startCommands + prerequisites
     var keys: Mapping = ["runcmd": .sequence(commands.map(YAMLNode.string) + profileCommands)]

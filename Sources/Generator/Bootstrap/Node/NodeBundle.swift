@@ -24,7 +24,7 @@ package struct NodeBundle: Sendable {
   ///
   /// The function `install_bundle` writes the files.
   package init?(for nodeGroups: [[RenderedNode]], code: BootCode, in cluster: Cluster) {
-    guard cluster.bundle != nil, let directory = cluster.bundlePath else { return nil }
+    guard cluster.hasBundle, let directory = cluster.bundlePath else { return nil }
     let functions = ShellSource.withoutComments(code.bundledSource)
     let files = nodeGroups.flatMap { NodeFiles(of: $0, in: cluster).otherFiles } + NodeFile.acls(of: cluster)
     var paths: Set<String> = []

@@ -10,11 +10,6 @@ package struct NodeEnvironment: Sendable {
   private static let path: String = "/etc/kafka-node/node.env"
   private static let brokerPath: String = "/etc/kafka-node/broker.env"
 
-  /// The settings of the four main commands (core.sh), which no packing encodes.
-  private static let mainNames: Set<String> = [
-    "DEVICE", "VOLUME_UUID", "MOUNT", "FSTAB_OPTIONS", "OWNER", "REPOSITORY", "COMMIT", "DIRECTORY",
-  ]
-
   /// The variables in node.env.
   private var common: [Variable]
   /// With `identity: volume`, the variables that differ between the brokers.
@@ -26,7 +21,7 @@ package struct NodeEnvironment: Sendable {
   /// The settings of the nodes of one launch template.
   init(of nodes: [RenderedNode], in cluster: Cluster) {
     let ofNodes = nodes.map { Self.variables(for: $0, in: cluster) }
-    areBrokerFilesBundled = cluster.waitsForBundle
+    areBrokerFilesBundled = cluster.hasBundle
     guard cluster.hasVolumeIdentity else {
       common = ofNodes[0]
       return
@@ -51,23 +46,9 @@ package struct NodeEnvironment: Sendable {
     return environment
   }
 
-  /// Removes all variables but those with these names.
-  package mutating func keepOnly(_ names: Set<String>) {
-    common.removeAll { !names.contains($0.name) }
-    for index in ofBrokers.indices { ofBrokers[index].variables.removeAll { !names.contains($0.name) } }
-  }
-
-  /// node.env, which starts with the settings of the four main commands.
-  package var wholeFile: NodeFile { NodeFile(path: Self.path, content: mainFile.content + otherSettings) }
-
-  /// node.env with only the settings of the four main commands.
-  var mainFile: NodeFile {
-    NodeFile(path: Self.path, content: Self.text(of: common.filter { Self.mainNames.contains($0.name) }))
-  }
-
-  /// The shell code that turns `mainFile` into `wholeFile`, the first time that it runs.
-  var scriptForOtherSettings: String {
-    "grep -q ^CLUSTER= \(Self.path) || cat >> \(Self.path) << 'EOF'\n\(otherSettings)EOF\n"
+  /// node.env.
+  var file: NodeFile {
+    NodeFile(path: Self.path, content: Self.text(of: common) + (ofBrokers.isEmpty ? "" : ". \(Self.brokerPath)\n"))
   }
 
   /// With `identity: volume`, broker.env and each broker's candidate for it.
@@ -85,11 +66,6 @@ package struct NodeEnvironment: Sendable {
           isBundled: areBrokerFilesBundled
         )
       }
-  }
-
-  private var otherSettings: String {
-    let text = Self.text(of: common.filter { !Self.mainNames.contains($0.name) })
-    return ofBrokers.isEmpty ? text : text + ". \(Self.brokerPath)\n"
   }
 
   private static func text(of variables: [Variable]) -> String {

@@ -1,10 +1,10 @@
-package import Cluster
-package import Compose
+import Cluster
+import Compose
 import Services
-package import YAML
+import YAML
 
 /// A file that the user-data or the bundle writes on a node.
-package struct NodeFile: Sendable {
+struct NodeFile: Sendable {
   let path: String
   let content: String
   /// Whether the cluster's bundle installs the file.
@@ -13,25 +13,25 @@ package struct NodeFile: Sendable {
   var isBundled: Bool = false
 
   /// The file as an entry in cloud-init's `write_files`, with the default mode of 0644.
-  package var item: YAMLNode { ["path": .string(path), "content": .literal(content)] }
+  var item: YAMLNode { ["path": .string(path), "content": .literal(content)] }
 
   /// The file that lists a secured cluster's users and ACLs.
   ///
   /// The array is empty if the cluster is not secured.
   static func acls(of cluster: Cluster) -> [NodeFile] {
     cluster.isSecured
-      ? [NodeFile(path: Security.aclsPath, content: cluster.aclsFile, isBundled: cluster.waitsForBundle)] : []
+      ? [NodeFile(path: Security.aclsPath, content: cluster.aclsFile, isBundled: cluster.hasBundle)] : []
   }
 }
 
 /// The files that differ between launch templates.
-package struct NodeFiles {
-  package let composeFiles: [NodeFile]
-  package var environment: NodeEnvironment
+struct NodeFiles {
+  let composeFiles: [NodeFile]
+  let environment: NodeEnvironment
   /// The services' configuration files, and the list of topics.
   private var serviceFiles: [NodeFile]
 
-  package init(of nodes: [RenderedNode], in cluster: Cluster) {
+  init(of nodes: [RenderedNode], in cluster: Cluster) {
     composeFiles = nodes.map { rendered in
       let name = cluster.hasVolumeIdentity ? "broker-\(rendered.node.id)" : "docker-compose"
       return NodeFile(
@@ -44,10 +44,10 @@ package struct NodeFiles {
       NodeFile(path: file.path, content: file.content, isBundled: cluster.isBundled(file))
     }
     if nodes.contains(where: { cluster.createsTopics(on: $0.node) }) {
-      serviceFiles.append(NodeFile(path: Topic.path, content: cluster.topicsFile, isBundled: cluster.waitsForBundle))
+      serviceFiles.append(NodeFile(path: Topic.path, content: cluster.topicsFile, isBundled: cluster.hasBundle))
     }
   }
 
   /// All files but the compose files and node.env.
-  package var otherFiles: [NodeFile] { environment.brokerFiles + serviceFiles }
+  var otherFiles: [NodeFile] { environment.brokerFiles + serviceFiles }
 }

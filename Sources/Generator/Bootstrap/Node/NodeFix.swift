@@ -24,7 +24,15 @@ package struct NodeFix: Sendable {
     }
   ]
 
+  /// The fix without which a broker must not flush each write: that setting makes every segment roll leave an unflushed index.
+  package static let indexRepair: NodeFix = NodeFix(
+    version: Version(0, 14, 0),
+    marker: "repair_time_indexes",
+    risk: "a power loss can make Kafka delete whole segments"
+  ) { _ in true }
+
   private static let dataFixes: [NodeFix] = [
+    indexRepair,
     NodeFix(version: Version(0, 5, 0), marker: "SIGNATURE=", risk: "a node accepts a forged CA") {
       $0.security?.parameter != nil
     },

@@ -25,12 +25,9 @@ enum SystemFiles {
   }
 
   /// The script with which cloud-init runs the profile's `scripts`, before `runcmd` starts Kafka.
-  ///
-  /// With `runsSupport`, it first lets support.sh complete node.env.
-  static func scriptRunner(of cluster: Cluster, runsSupport: Bool) -> [YAMLNode] {
+  static func scriptRunner(of cluster: Cluster) -> [YAMLNode] {
     guard cluster.hasScripts else { return [] }
-    let source = ShellSource.selectingLines(of: StepFile.scriptRunner.text, for: runsSupport ? ["settings"] : [])
-    let text = ShellSource.shebang + ShellSource.withoutComments(source)
+    let text = ShellSource.shebang + ShellSource.withoutComments(StepFile.scriptRunner.text)
     return [.executable(at: "/var/lib/cloud/scripts/per-instance/kafka-node-scripts", content: text)]
   }
 

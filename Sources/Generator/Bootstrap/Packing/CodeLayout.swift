@@ -5,7 +5,7 @@ package struct CodeLayout {
 
   /// The text of /usr/sbin/kafka-node.
   let main: String
-  /// The text of support.sh, which never has comments.
+  /// The text of support.sh.
   let support: String
   /// The source of support.sh, with its comments.
   let supportSource: String
@@ -15,9 +15,9 @@ package struct CodeLayout {
   let commands: [String]
 
   package init(of code: BootCode, packedAs packing: Packing) {
-    if packing.uses(.compactCode) {
-      // support.sh comes too late for a unit that the profile replaces or extends.
-      let installer = SystemFiles.installer(
+    if packing == .text || packing.isDense {
+      // Only the four main commands stay outside support.sh, which comes too late for a unit that the profile replaces or extends.
+      let installer: String = SystemFiles.installer(
         of: code.units.filter { !code.isChangedByProfile($0) },
         thenRunning: code.commands
       )
@@ -29,7 +29,7 @@ package struct CodeLayout {
     } else {
       main = ShellSource.shebang + code.mainSource(with: [.mainScript, .mainScriptUnlessCompact])
       supportSource = code.source(of: [.support])
-      support = ShellSource.withoutComments(supportSource)
+      support = packing == .commentedGzip ? supportSource : ShellSource.withoutComments(supportSource)
       units = code.units
       commands = code.commands
     }

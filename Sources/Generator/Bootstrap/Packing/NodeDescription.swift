@@ -2,16 +2,12 @@ import Catalog
 package import Cluster
 package import Compose
 import Services
-import Text
-import YAML
 
 /// The first step of packing, "describe": what the instances of one launch template get besides the `BootCode`, all of it plain.
 package struct NodeDescription: Sendable {
   let cluster: Cluster
   /// The first comment of the user-data, which `cluster.sh` reads.
   let title: String
-  /// The comments that stand in for an encoded compose file.
-  let listeners: [String]
   /// The comments about what must be true before a launch.
   let advice: [String]
   let composeFiles: [NodeFile]
@@ -32,19 +28,13 @@ package struct NodeDescription: Sendable {
     let files = NodeFiles(of: nodes, in: cluster)
     self.cluster = cluster
     title = Self.title(of: nodeGroup, launchHash: launchHash, in: cluster)
-    listeners = nodes.map { Self.listeners(of: $0, in: cluster) }
     advice = Self.advice(for: nodeGroup, in: cluster)
     composeFiles = files.composeFiles
     environment = files.environment.naming(bundle)
-    otherFiles = files.otherFiles.compactMap { file in
-      if !file.isBundled { return file }
-      // The monitoring files are downloaded after the containers have started. Without a placeholder, Docker would create a
-      // directory at the missing file's path.
-      return cluster.bundle == .monitoring ? NodeFile(path: file.path, content: "{}\n") : nil
-    }
+    otherFiles = files.otherFiles.filter { !$0.isBundled }
   }
 
-  package static func title(of nodeGroup: NodeGroup, launchHash: String, in cluster: Cluster) -> String {
+  private static func title(of nodeGroup: NodeGroup, launchHash: String, in cluster: Cluster) -> String {
     let broker =
       cluster.hasVolumeIdentity
       ? "any of the \(nodeGroup.nodes.count) brokers of \(cluster.name); a tag on its data volume sets the broker id"
@@ -52,25 +42,18 @@ package struct NodeDescription: Sendable {
     return "kafka-cloud-init: \(broker), launch \(launchHash)"
   }
 
-  private static func listeners(of rendered: RenderedNode, in cluster: Cluster) -> String {
-    let listeners: String = cluster.instanceMetadataPaths.reduce(rendered.advertisedListeners) { text, path in
-      text.bytewise.replacing(AdvertisedHost.instanceMetadata(path).composeText, with: "<instance metadata \(path)>")
-    }
-    return "Advertised listeners of broker \(rendered.node.id): \(listeners)"
-  }
-
   private static func advice(for nodeGroup: NodeGroup, in cluster: Cluster) -> [String] {
     var lines: [String] = []
     if cluster.claimsVolumes {
       lines.append("Requires an existing data volume with the tags \(volumeTags(of: nodeGroup, in: cluster))")
     } else {
-      lines.append("Not for Auto Scaling: a new node has no data. Render with identity: volume and route53: {}.")
+      lines.append("Not for Auto Scaling groups: a replacement would start without data. See README.md.")
     }
     if cluster.needsPermissions, let profile = nodeGroup.instanceProfile {
       lines.append("Requires the IAM role of instance profile \(profile).")
     }
     if let zone = cluster.hostedZone { lines.append("Requires the Route 53 hosted zone \(zone).") }
-    if cluster.bundle != nil {
+    if cluster.hasBundle {
       lines.append(
         "Requires the bundle in Parameter Store\(cluster.routes.includeAWSCLI ? ": ./cluster.sh upload-bundle" : ".")"
       )
@@ -79,7 +62,7 @@ package struct NodeDescription: Sendable {
   }
 
   /// The tags of the data volume that an instance claims, as `KEY=VALUE` words.
-  package static func volumeTags(of nodeGroup: NodeGroup, in cluster: Cluster) -> String {
+  private static func volumeTags(of nodeGroup: NodeGroup, in cluster: Cluster) -> String {
     let id = cluster.hasVolumeIdentity ? "ID" : String(nodeGroup.nodes[0].id)
     let tags = Tag.identity(of: cluster).map { "\($0.key)=\($0.value)" } + ["\(Tag.brokerKey)=\(id)"]
     return tags.joined(separator: " ")

@@ -6,6 +6,9 @@ package struct UserData: Sendable {
   /// EC2's size limit for user-data, in bytes before base64 encoding (Amazon EC2 user guide, "Work with instance user data").
   package static let limit: Int = 16_384
 
+  /// The bytes that a new profile, and each shipped one, leaves free for later fixes to the boot code.
+  package static let reserve: Int = 1_000
+
   /// The document, as cloud-init reads it.
   package let document: [UInt8]
   /// The document as gzip; nil in the text form.
@@ -15,21 +18,11 @@ package struct UserData: Sendable {
 
   /// Encodes and writes a node's user-data, which may still be too large for EC2.
   package init(of node: NodeDescription, code: CodeLayout, packedAs packing: Packing) {
-    let withZlib = UserData(of: node, code: code, packedAs: packing, compressor: .zlib)
-    if packing.triesZopfli(forExcess: withZlib.excess) {
-      // In text, the last few bytes are worth the time only once the header is shortened.
-      let compressor: Compressor = packing.form == .text && !packing.uses(.noTroubleshooting) ? .quickZopfli : .zopfli
-      self = UserData(of: node, code: code, packedAs: packing, compressor: compressor)
-    } else {
-      self = withZlib
-    }
-  }
-
-  private init(of node: NodeDescription, code: CodeLayout, packedAs packing: Packing, compressor: Compressor) {
-    self.compressor = compressor
-    tree = UserDataTree(of: node, code: code, packedAs: packing, compressor: compressor)
+    tree = UserDataTree(of: node, code: code, packedAs: packing)
     document = tree.bytes
-    gzip = packing.form == .text ? nil : compressor.gzip(document)
+    let withZlib: [UInt8]? = packing.form == .text ? nil : Compressor.zlib.gzip(document)
+    compressor = packing.triesZopfli(forExcess: (withZlib?.count ?? 0) - Self.limit) ? .zopfli : .zlib
+    gzip = compressor == .zopfli ? compressor.gzip(document) : withZlib
   }
 
   /// The bytes by which the user-data exceeds EC2's size limit; negative if there is free space.

@@ -1,7 +1,7 @@
 import Catalog
 import Cluster
 import Text
-package import YAML
+import YAML
 
 /// The second step of packing, "encode": the YAML tree of a node's user-data, in one packing.
 package struct UserDataTree: Sendable {
@@ -9,38 +9,20 @@ package struct UserDataTree: Sendable {
   let comments: [String]
   let root: Mapping
 
-  package init(comments: [String], files: [YAMLNode], otherKeys: Mapping) {
-    self.comments = comments
-    root = Mapping([Mapping.Entry(key: "write_files", value: .sequence(files))] + otherKeys.entries)
-  }
-
-  /// `compressor` compresses the files that the packing encodes.
-  package init(of node: NodeDescription, code: CodeLayout, packedAs packing: Packing, compressor: Compressor) {
-    let cluster = node.cluster
-    let movesSettings = packing.movesSettingsToSupport(in: cluster)
-
-    func encoded(_ files: [YAMLNode], with saving: Packing.Saving) -> [YAMLNode] {
-      packing.uses(saving) ? files.map { $0.encodedIfShorter(by: compressor) } : files
-    }
-
-    let settings = movesSettings ? node.environment.mainFile : node.environment.wholeFile
-    let supportText = movesSettings ? code.support + node.environment.scriptForOtherSettings : code.support
-    let support = Self.supportFile(supportText, packedAs: packing, compressor: compressor)
-    let scripts = SystemFiles.scriptRunner(of: cluster, runsSupport: movesSettings)
-
+  package init(of node: NodeDescription, code: CodeLayout, packedAs packing: Packing) {
+    let cluster: Cluster = node.cluster
     // The files that differ between nodes come first, so that a CloudFormation template can store the rest once.
-    var files = encoded(node.composeFiles.map(\.item), with: .encodedComposeFiles)
-    files += [settings.item]
-    files += encoded(node.otherFiles.map(\.item), with: .encodedFiles)
+    var files: [YAMLNode] = (node.composeFiles + [node.environment.file] + node.otherFiles).map(\.item)
     files += (NodeFile.acls(of: cluster).filter { !$0.isBundled } + code.units).map(\.item)
-    files += [.executable(at: CodeLayout.mainPath, content: code.main), support]
-    files += encoded(scripts + cluster.profileFiles, with: .encodedFiles)
+    files += [.executable(at: CodeLayout.mainPath, content: code.main), Self.supportFile(of: code, packedAs: packing)]
+    files += SystemFiles.scriptRunner(of: cluster) + cluster.profileFiles
 
-    self.init(
-      comments: Self.comments(of: node, packedAs: packing),
-      files: files,
-      otherKeys: cluster.cloudConfigKeys(after: code.commands)
-    )
+    let otherKeys: Mapping = cluster.cloudConfigKeys(after: code.commands)
+    root = Mapping([Mapping.Entry(key: "write_files", value: .sequence(files))] + otherKeys.entries)
+    comments =
+      [node.title, Self.pasteInstruction(for: packing.form)] + node.advice + [
+        "Troubleshooting: sudo kafka-node status"
+      ]
   }
 
   /// The document, as libyaml emits it.
@@ -51,20 +33,22 @@ package struct UserDataTree: Sendable {
     return Array(header.utf8) + YAMLNode(.mapping(root)).yamlBytes
   }
 
-  private static func comments(of node: NodeDescription, packedAs packing: Packing) -> [String] {
-    var lines = [node.title]
-    if packing.uses(.encodedComposeFiles) && !packing.uses(.noListeners) { lines += node.listeners }
-    if !packing.uses(.noTroubleshooting) { lines.append("Troubleshooting: sudo kafka-node status") }
-    if !packing.uses(.noAdvice) { lines += node.advice }
-    if packing.form != .text { lines.append("Paste the gzip file instead.") }
-    return lines
+  private static func pasteInstruction(for form: UserDataForm) -> String {
+    let checkbox: String = "\"User data has already been base64 encoded\""
+    return form == .text
+      ? "In the EC2 console, paste this file, and do not select \(checkbox)."
+      : "In the EC2 console, paste \(Encoding.gzipBase64.fileName) instead of this file, and select \(checkbox)."
   }
 
-  private static func supportFile(_ text: String, packedAs packing: Packing, compressor: Compressor) -> YAMLNode {
-    let style: Scalar.Style = packing.uses(.oneLineSupport) ? .doubleQuoted : .literal
-    let file: YAMLNode = [
-      "path": .string(CodeLayout.supportPath), "content": YAMLNode(.scalar(Scalar(text, style: style))),
-    ]
-    return packing.form == .text ? file.encoded(by: compressor) : file
+  private static func supportFile(of code: CodeLayout, packedAs packing: Packing) -> YAMLNode {
+    let path: YAMLNode = .string(CodeLayout.supportPath)
+    if packing == .text {
+      let encoded: String = base64(Compressor.zlib.gzip(Array(code.support.utf8), usesLargeBlocks: true))
+      // gzip in base64 begins with H4sI, and so needs no quotes.
+      return ["path": path, "encoding": "gz+b64", "content": .plain(encoded)]
+    }
+    // Escaped line breaks compress better than indented lines.
+    let style: Scalar.Style = packing.isDense ? .doubleQuoted : .literal
+    return ["path": path, "content": YAMLNode(.scalar(Scalar(code.support, style: style)))]
   }
 }

@@ -2,8 +2,6 @@
 # cloud-init runs this once, before `runcmd` starts Kafka. It runs the profile's `scripts`, and the boot continues if one fails.
 set -eu
 
-# A script may read node.env, which support.sh can be the one to complete.
-bash /etc/kafka-node/support.sh || true # with settings
 failures=''
 
 # record [TEXT]: stores the failures so far for `kafka-node status`. A full disk must not stop the other scripts.

@@ -63,6 +63,11 @@ package enum OperatingSystem: Sendable, Hashable, CaseIterable, RawRepresentable
     }
   }
 
+  /// Whether cloud-init accepts user-data that was encoded in base64 once too often.
+  ///
+  /// It does since version 23.3 (canonical/cloud-init#4276), and Amazon Linux has a patch for that (amazon-linux-2023#401).
+  package var decodesBase64UserData: Bool { isAmazonLinux || cloudInitVersion >= Version(23, 3, 0) }
+
   /// The hosts of the package repositories that the AMIs are configured with.
   ///
   /// Sources: amazonlinux/amazon-linux-2023#535; `package_mirrors` in cloud-init's cloud.cfg; debian-cloud-images. Ubuntu's AWS CLI is a snap.

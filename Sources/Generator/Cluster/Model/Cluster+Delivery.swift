@@ -80,7 +80,7 @@ extension Cluster {
   /// Whether the nodes call AWS at boot, and so need the AWS CLI and an instance role.
   package var callsAWS: Bool {
     claimsVolumes || hostedZone != nil || hasLifecycleHook || security?.parameter != nil || alarmReceiver != nil
-      || bundle != nil
+      || hasBundle
   }
 
   /// Whether the boot steps need IAM permissions, to call AWS or to pull their images.

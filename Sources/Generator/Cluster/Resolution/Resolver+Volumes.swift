@@ -13,6 +13,8 @@ extension Cluster {
     package let owner: Release.Owner
     /// Whether a booting instance finds the volume by tag; if not, the volume is created with the instance.
     package let isClaimed: Located<Bool>
+    /// Whether the profile has `claim: false`, and so accepts that a replacement instance starts empty.
+    package let allowsBlankReplacement: Bool
     package let format: FormatPolicy
     package let volume: Volume
   }
@@ -32,6 +34,7 @@ extension Resolver {
       options: asked.options.value,
       owner: ignoredOwner == nil ? asked.owner?.value ?? release.owner : release.owner,
       isClaimed: Located(isClaimed, at: asked.claim?.location ?? profile.delivery.methods.first?.location),
+      allowsBlankReplacement: asked.claim?.value == false,
       format: asked.format.value,
       volume: asked.volume
     )

@@ -66,6 +66,7 @@ struct Resolver {
       defaultReplicationFactor: properties.copies("default.replication.factor"),
       minInSyncReplicas: properties.minInSync("min.insync.replicas"),
       transactionMinInSyncReplicas: properties.minInSync("transaction.state.log.min.isr"),
+      flushesByDefault: flushesByDefault(nodes),
       checkout: Release.Checkout(
         repository: profile.checkout.repository?.value ?? release.checkout.repository,
         ref: profile.checkout.ref?.value ?? release.checkout.ref,
@@ -120,6 +121,12 @@ struct Resolver {
   }
 
   var properties: BrokerProperties { BrokerProperties(properties: profile.broker, brokers: patterns.count) }
+
+  /// A running cluster of three or more brokers may be too busy for the flush, so its owner must choose.
+  private func flushesByDefault(_ nodes: [ClusterNode]) -> Bool {
+    if properties.value(FlushSetting.property) != nil { return false }
+    return nodes.count < 3 || nodes.zones.count < 2 && !carryover.runsThreeBrokersUnflushed
+  }
 
   /// The domain for which to create a private hosted zone, or nil to create none.
   ///

@@ -192,7 +192,7 @@ package enum Schema {
       .choice(of: UserDataForm.self),
       example: "gzip",
       description: "the first [form of user-data](node.md#forms-of-user-data) to try",
-      ifOmitted: "the form of the running cluster, or else `text` for a small profile and `gzip` for a larger one"
+      ifOmitted: "the form of the running cluster, or else `gzip`"
     ),
     Key(
       "identity",

@@ -110,27 +110,21 @@ package struct ServiceFile: Sendable {
   ///
   /// If this part changes, the instance must be replaced. Changes to the rest of the content need no replacement.
   package let profileDependentContent: String
-  /// The file's name in the output directory, if a node can download the file after boot.
-  ///
-  /// Nil if the service can't start without the file. Such a file must be in the user-data.
-  package let outputName: String?
 
   /// Creates a file whose whole content comes from the profile.
   package init(path: String, content: String) {
     self.path = path
     self.content = content
     profileDependentContent = content
-    outputName = nil
   }
 
   /// Creates a file whose content this program generates.
   ///
   /// `choice` is the part that depends on the profile. Running nodes need the new file only if that part changes.
-  package init(path: String, _ content: [UInt8], choice: String = "", copy: String? = nil) {
+  package init(path: String, _ content: [UInt8], choice: String = "") {
     self.path = path
     self.content = String(decoding: content, as: UTF8.self)
     self.profileDependentContent = choice
-    self.outputName = copy
   }
 
   package func moved(to path: String) -> ServiceFile {

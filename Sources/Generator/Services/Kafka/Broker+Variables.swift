@@ -10,6 +10,7 @@ func brokerVariables(_ context: ServiceContext) -> [Variable] {
   variables += listeners(of: role, context)
   variables += replication(in: context.cluster)
   variables += otherDefaults(in: context.cluster)
+  if context.cluster.flushesByDefault { variables.append(Variable(name: FlushSetting.variable, value: .unlessSet(1))) }
   variables += security(in: context.cluster)
   KRaft.addProperties(of: context.cluster, to: &variables)
   if role != .brokerAndController {

@@ -35,6 +35,8 @@ package protocol ClusterContext: Sendable {
   var minInSyncReplicas: Int { get }
   /// The min ISR of the transaction log.
   var transactionMinInSyncReplicas: Int { get }
+  /// Whether the brokers flush each write, unless the compose file says otherwise.
+  var flushesByDefault: Bool { get }
   /// The profile's broker properties as environment variables.
   var brokerVariables: [(name: String, value: YAMLNode)] { get }
   /// Whether the nodes expose Prometheus metrics.

@@ -48,7 +48,7 @@ extension Service {
       return [
         ServiceFile(path: "\(directory)/datasources/prometheus.yaml", source(in: cluster).yamlBytes),
         ServiceFile(path: "\(directory)/dashboards/kafka.yaml", dashboardProvider.yamlBytes),
-        ServiceFile(path: dashboardPath, Metrics(of: cluster).dashboardBytes, copy: Metrics.File.dashboard),
+        ServiceFile(path: dashboardPath, Metrics(of: cluster).dashboardBytes),
       ]
     },
     // Run Grafana as the owner of the data directories instead of the image's uid 472. Grafana works as any user that

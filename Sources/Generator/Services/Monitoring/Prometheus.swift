@@ -40,10 +40,9 @@ extension Service {
         ServiceFile(
           path: "/etc/prometheus/prometheus.yml",
           metrics.prometheus.yamlBytes,
-          choice: metrics.targets,
-          copy: Metrics.File.targets
+          choice: metrics.targets
         ),
-        ServiceFile(path: "/etc/prometheus/alerts.yml", metrics.alerts.yamlBytes, copy: Metrics.File.alerts),
+        ServiceFile(path: "/etc/prometheus/alerts.yml", metrics.alerts.yamlBytes),
         ServiceFile(path: "/etc/prometheus/web.yml", metrics.web.yamlBytes),
       ]
     },

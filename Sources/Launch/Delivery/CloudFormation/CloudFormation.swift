@@ -64,7 +64,7 @@ package enum CloudFormation {
     }
 
     /// The smallest file that holds the template.
-    package var denseBytes: [UInt8] {
+    private var denseBytes: [UInt8] {
       head + (["Metadata": metadata(of: stack, nil)] as YAMLNode).yamlBytes + denseSections.yamlBytes
     }
 

@@ -63,7 +63,7 @@ extension ClusterReadme {
       (cluster.hasLifecycleHook, "complete the lifecycle hook for \(hook)"),
       (cluster.signalsStack, "signal the stack"),
       (cluster.security?.parameter != nil, "read the cluster's certificate authority"),
-      (cluster.bundle != nil, "read the cluster's bundle from Parameter Store"),
+      (cluster.hasBundle, "read the cluster's bundle from Parameter Store"),
       (!cluster.privateImages.isEmpty, "pull the cluster's images from Amazon ECR"),
       (cluster.alarmReceiver != nil, "publish metrics to the CloudWatch namespace `\(cluster.stackName)`"),
       (cluster.operatingSystem.hasSystemsManagerAgent, "accept Systems Manager sessions"),

@@ -106,7 +106,7 @@ extension ClusterReadme {
     let services: [(name: String, isUsed: Bool)] = [
       ("autoscaling", cluster.hasLifecycleHook), ("cloudformation", cluster.signalsStack), ("ec2", cluster.callsAWS),
       ("ec2messages", hasSessions), ("monitoring", cluster.alarmReceiver != nil),
-      ("ssm", hasSessions || cluster.bundle != nil || cluster.security?.parameter != nil), ("ssmmessages", hasSessions),
+      ("ssm", hasSessions || cluster.hasBundle || cluster.security?.parameter != nil), ("ssmmessages", hasSessions),
     ]
     let domain: String = region.bytewise.hasPrefix("cn-") ? "amazonaws.com.cn" : "amazonaws.com"
     return services.filter(\.isUsed).map { "\($0.name).\(region).\(domain)" }

@@ -164,24 +164,12 @@ package enum ClusterReadme {
           \(encodings[0] == .gzip ? "gunzip < \(file).gz" : "base64 --decode < \(file).gz.base64 | gunzip") | diff - \(file).yaml
       """
     if packing.form != .text { return ofGzip }
-    let broker: String = "broker-\(cluster.nodes[0].id)"
-    let composeName: String = cluster.hasVolumeIdentity ? broker : "docker-compose"
-    var (compose, onlyCode, settings) = ("", "", "")
-    if packing.uses(.encodedComposeFiles) {
-      compose = "\n    decode /etc/kafka-node/\(composeName).yml | diff - DIRECTORY/\(broker)/docker-compose.yml"
-    }
-    if packing.movesSettingsToSupport(in: cluster) {
-      let firstLine = "/^grep -q .CLUSTER=/"
-      onlyCode = " | sed '\(firstLine),$d'"
-      settings =
-        "\n\nTo print the settings that `support.sh` adds to `node.env`:\n\n    decode /etc/kafka-node/support.sh | sed -n '\(firstLine),$p'"
-    }
     return (encodings[0].isCompressed ? "\(ofGzip)\n\n" : "") + """
-      To fit EC2's limit, some files in the user-data are encoded. `decode` prints such a file, and `diff` prints nothing if the file matches its readable \
-      copy. [`support.sh`](support.sh) has the boot steps, their safety checks and the systemd units.
+      To fit EC2's limit, [`support.sh`](support.sh) is encoded in the user-data. It has the boot steps, their safety checks and the systemd units. \
+      To check that the two match, run this command, which then prints nothing:
 
-          decode() { sed -n "\\|^- path: $1\\$|,/^  content/s/^  content: //p" \(file).yaml | base64 --decode | gunzip; }
-          decode /etc/kafka-node/support.sh\(onlyCode) | diff - <(sed -E 's/^ +//; /^(#|$)/d' DIRECTORY/support.sh)\(compose)\(settings)
+          sed -n '/^- path: .etc.kafka-node.support.sh$/,/^  content/s/^  content: //p' \(file).yaml | base64 --decode | gunzip |
+            diff - <(sed -E 's/^ +//; /^(#|$)/d' DIRECTORY/support.sh)
       """
   }
 

@@ -20,7 +20,7 @@ extension ChangePlan {
         .securing
       } else if settings.contains(where: { $0 != "IamInstanceProfile" }) {
         .instanceSettings
-      } else if actions.contains(.replacement) {
+      } else if actions.contains(.replacement) || groups.contains(where: \.lacksDataFix) {
         .userData
       } else if actions.contains(.restart) {
         .setting

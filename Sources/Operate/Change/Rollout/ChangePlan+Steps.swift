@@ -49,7 +49,9 @@ extension ChangePlan {
     private var rolls: Bool {
       if !order.relocatedBrokers.isEmpty { return true }
       return switch strategy {
-      case .byAction: !order.topics.isEmpty || groups.contains { [.users, .restart, .replacement].contains($0.action) }
+      case .byAction:
+        !order.topics.isEmpty
+          || groups.contains { $0.lacksDataFix || [.users, .restart, .replacement].contains($0.action) }
       case .quorumStage: true
       case .ordered: false
       }

@@ -35,6 +35,8 @@ package struct ChangePlan: Sendable {
     case launchTemplate(String)
     /// The Availability Zone.
     case zone
+    /// The flush of each write, on a node that lacks the repair of its indexes.
+    case flush
 
     /// The part's name in messages.
     var text: String {
@@ -42,6 +44,7 @@ package struct ChangePlan: Sendable {
       case .service(let name), .userData(let name): "`\(name)`"
       case .file(let name), .launchTemplate(let name): name
       case .zone: "the zone"
+      case .flush: "the flush of each write (`\(FlushSetting.property)`)"
       case .variables(let names, let file): "\(file) (\(formattedList(names)))"
       }
     }
@@ -55,6 +58,7 @@ package struct ChangePlan: Sendable {
       case .userData(let name): ["user_data": .string(name)]
       case .launchTemplate(let name): ["launch_template": .string(name)]
       case .zone: ["placement": "zone"]
+      case .flush: ["broker_property": .string(FlushSetting.property)]
       }
     }
   }
@@ -202,6 +206,8 @@ extension ChangePlan.Group {
   func help(_ directory: String, _ cluster: Cluster, isOrdered: Bool = false) -> String? {
     let script = ChangePlan.script(in: directory)
     return switch action {
+    case .nothing where lacksDataFix && !isOrdered:
+      "`\(script) roll` replaces each instance that lacks a fix, and keeps its data volume"
     case .nothing: nil
     case .launch: ChangePlan.launching(brokers, in: directory, cluster)
     case .users:

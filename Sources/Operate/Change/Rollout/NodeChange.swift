@@ -72,6 +72,12 @@ package struct NodeChange: Hashable, Sendable {
 
   mutating func addNewZone() { add(.replacement, .zone) }
 
+  /// A restart would bring the flush without `NodeFix.indexRepair`.
+  mutating func addFlushWithRepair() {
+    action = .replacement
+    chosen.append(.flush)
+  }
+
   var needsNewComposeFile: Bool {
     chosen.contains { part in
       switch part {

@@ -35,6 +35,8 @@ package struct Rollout: Sendable {
   package private(set) var acceptedHashes: [Int: AcceptedHashes] = [:]
   /// Each node's entry in the render manifest, by broker id.
   package private(set) var manifestEntries: [Int: Mapping] = [:]
+  /// Whether any earlier render lacked `NodeFix.indexRepair`, so that an instance without it may still run.
+  package let predatesIndexRepair: Bool
 
   /// Checks a change, and plans it.
   /// - Parameters:
@@ -62,18 +64,23 @@ package struct Rollout: Sendable {
       )
     }
     let deployment = state?.deployment
-    let oldFiles = Dictionary((deployment?.nodes ?? []).map { ($0.id, $0.composeFile) }) { first, _ in first }
+    let oldNodes = Dictionary((deployment?.nodes ?? []).map { ($0.id, $0) }) { first, _ in first }
     let acls = cluster.aclsFile
     // The oldest output has no version.
     let program = deployment?.manifest.text("program").flatMap(Version.init) ?? Version(0, 0, 0)
     let isMissing = { (fix: NodeFix) in fix.isMissing(fromCode: deployment?.nodeCode, renderedBy: program) }
     let fixes = NodeFix.dataFixes(of: cluster).filter(isMissing)
+    predatesIndexRepair =
+      deployment.map { isMissing(.indexRepair) || $0.manifest.text(RenderManifest.predatesIndexRepairKey) != nil }
+      ?? false
+    let mayLackIndexRepair: Bool = predatesIndexRepair && deployment?.hasRolledOutIndexRepair != true
     for node in nodes {
       var entry = node.manifestEntry
       var hashes = AcceptedHashes(launch: node.launchHash, composeFile: node.composeFile, acls: acls)
-      if let deployment, let oldFile = oldFiles[node.id], let oldEntry = deployment.manifest.nodes[node.id],
+      if let deployment, let oldNode = oldNodes[node.id], let oldEntry = deployment.manifest.nodes[node.id],
         let newFile = composeFiles[node.id]
       {
+        let oldFile: YAMLNode = oldNode.composeFile
         let oldHashes = AcceptedHashes(
           given: oldEntry,
           composeFile: oldFile.location?.source.bytes ?? [],
@@ -85,7 +92,6 @@ package struct Rollout: Sendable {
         let possible = history.compare { common.addingFacts(from: $0, to: entry, unusedNeeds: node.unusedNeeds) }
         var change = NodeChange.summary(of: possible) ?? common
         change.lacksDataFix = !fixes.isEmpty && change.action != .replacement
-        changes[node.id] = change
         // A node keeps running its current boot steps until its instance is replaced.
         if change.action != .replacement { entry[NodeEntry.stepsKey] = oldEntry[NodeEntry.stepsKey] }
         let hasNewSteps = entry[NodeEntry.stepsKey]?.isEquivalent(to: oldEntry[NodeEntry.stepsKey]) == false
@@ -94,6 +100,11 @@ package struct Rollout: Sendable {
         hashes.accept(history.acceptedHashes, for: .launch)
         if !change.needsNewComposeFile { hashes.accept(oldHashes[.composeFile], for: .composeFile) }
         if !change.needsNewACLs { hashes.accept(oldHashes[.acls], for: .acls) }
+        // `roll` itself finds the nodes that lack the repair, so this changes no accepted hash.
+        let addsFlush: Bool =
+          !oldNode.flushesEachWrite && NodeSnapshot(id: node.id, composeFile: newFile)?.flushesEachWrite == true
+        if addsFlush && mayLackIndexRepair && !order.isStagePending { change.addFlushWithRepair() }
+        changes[node.id] = change
       }
       for (key, value) in hashes.entries { entry[key] = value }
       acceptedHashes[node.id] = hashes
@@ -129,13 +140,13 @@ package struct Rollout: Sendable {
     if brokers.isEmpty { return }
     let script: String = ChangePlan.script(in: directory)
     var remedy: String =
-      "paste the new user-data or run `\(script) launch`, then replace one instance at a time and keep its data volume"
+      "run `\(script) roll`. Or paste the new user-data, then replace one instance at a time and keep its data volume"
     // In a growth, the only broker with a previous render is the first.
     if cluster.hasGrown && changes.count == 1 {
-      remedy = "complete the growth first. As its final step, run `\(script) replace \(brokers[0])`"
-      if cluster.externalClientListener.advertisesInstance && cluster.nodes[0].address == nil {
-        remedy += ", which changes that broker's address"
-      }
+      remedy = "complete the growth first, and then run `\(script) roll` again"
+    }
+    if cluster.externalClientListener.advertisesInstance && cluster.nodes[0].address == nil {
+      remedy += ". A new instance gets a new address, so `roll` leaves the replacement to `\(script) replace ID`"
     }
     diagnostics.warning(
       .dataFixPending,

@@ -20,7 +20,7 @@ enum ChangeRules {
         ClusterIDRule(), QuorumRule(), DataDirectoryRule(), CALocationRule(), ZooKeeperLoginRule(),
         ListenerSecurityRule(), ZooKeeperTLSRule(), DefaultUserRule(), ReplicationRule(), RetentionRule(),
         ExpiryRule(), CapacityRule(),
-        KafkaDefaultsRule(), RackRule(),
+        KafkaDefaultsRule(), RackRule(), FlushRule(),
         PropertyNameRule(),
       ]
     ),

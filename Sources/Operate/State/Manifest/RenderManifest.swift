@@ -18,6 +18,10 @@ package struct RenderManifest: Sendable {
   package static let upgradeOriginKey = "upgraded_from"
   /// The key of `backup.days`, which versions before 0.13 didn't record.
   package static let backupDaysKey: String = "backup_days"
+  /// The key of the user-data's form, which its files don't show if git ignores them.
+  package static let formKey: String = "user_data_form"
+  /// The key that is present if the cluster was once rendered without the repair of time indexes.
+  package static let predatesIndexRepairKey: String = "predates_index_repair"
 
   /// The cluster-wide settings.
   package var settings: Mapping

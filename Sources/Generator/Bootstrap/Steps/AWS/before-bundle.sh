@@ -5,15 +5,9 @@
 if [ ! -e /etc/kafka-node/bundle.sh ]; then
   check_volume() { :; }
   step_room() { :; }
+  stop_node() { systemctl stop kafka-node; }
   stop_containers() { :; }
   stop_at_shutdown() { :; }
-  # What status.sh calls, if that is in the user-data.
-  ask_brokers() { :; }
-  list_brokers() { false; }
-  is_docker_active() { false; }
-  measure() { echo 0; }
-  check_file_system() { :; }
-  describe_certificates() { :; }
   require_bundle() { fail "the bundle is not installed yet."; }
   compose() { require_bundle; }
   run_tool() { require_bundle; }

@@ -18,15 +18,6 @@ step_bundle() {
   (. $file.new; install_bundle)
   sync
   mv $file.new $file
-  # Prometheus reloads its files on SIGHUP.
-  if systemctl -q is-active docker; then
-    docker kill -s HUP prometheus &> /dev/null || true
-  fi
-}
-
-# kafka-cloud-init 0.3 called this step `board`.
-step_board() {
-  step_bundle
 }
 
 # Load the downloaded bundle, which can define more boot steps.

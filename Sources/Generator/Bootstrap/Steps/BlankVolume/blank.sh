@@ -3,11 +3,6 @@
 # leader, and the other replicas truncate their logs to match its log (KIP-966). These functions hold back a broker whose volume is
 # blank, or is a copy from a snapshot.
 
-# A broker creates this file before it first registers. A controller does not create it.
-has_data() {
-  [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
-}
-
 # Prints the id of the mounted volume, or nothing on a Xen instance.
 volume_id() {
   volume_serial "$(findmnt -no SOURCE "$MOUNT")" || true
@@ -50,12 +45,13 @@ wait_if_blank() {
 # The functions that this calls share its variables: the `brokers` that respond, their `partitions`, and the `others` at risk.
 wait_for_cluster() {
   local brokers='' partitions='' others=''
-  if ! retry 60 find_cluster && ! find_brokers; then
-    # If no other broker even listens, a copy is taken for a restore of the whole cluster.
-    if ! has_data || is_peer_listening; then
-      fail_as_waiting
-    fi
-  elif [ "$brokers" ]; then
+  if has_data; then
+    # Only other brokers can show that a copy is harmless. Its own metadata may be older than every topic.
+    { is_peer_listening && find_brokers; } || fail_as_lone_copy
+  else
+    retry 60 find_cluster || find_brokers || fail_as_waiting
+  fi
+  if [ "$brokers" ]; then
     # Check twice, because a new controller sends the brokers their list before the partitions (onControllerFailover in Kafka).
     retry 30 check_partitions || fail_as_blank
     sleep 3
@@ -79,6 +75,7 @@ find_brokers() {
 
 # list_unreachable HOST:PORT,...
 list_unreachable() {
+  local name
   for name in ${1//,/ }; do
     connect "$name" true || echo "$name"
   done | paste -sd ,
@@ -102,6 +99,7 @@ check_partitions() {
 
 # list_other_replicas SED_SCRIPT BROKERS: prints the brokers with a replica of the selected partitions, except BROKERS and this one.
 list_other_replicas() {
+  local name
   for name in $(sed -En "$1" <<< "$partitions" | grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
     has_word "$BROKER_ID $2" "$name" || echo "$name"
   done | xargs
@@ -112,7 +110,14 @@ list_awaited() {
   list_other_replicas "/$NO_LEADER/p" "${LOST-} $brokers"
 }
 
+# cluster.sh searches the message for "has a copy".
+fail_as_lone_copy() {
+  fail "this broker has a copy of its volume, and no other broker responds. Start the other brokers." \
+    "Only if you are restoring all of them from one backup, run: sudo rm $MOUNT/.volume-id"
+}
+
 fail_as_waiting() {
+  local down
   restart_if_unregistered # with registration
   down=$(list_unreachable "${PEER_VOTERS-}")
   fail "waiting for ${down:-${PEERS%% *}}. Check its instance, DNS record and port."
@@ -134,6 +139,7 @@ fail_as_blank() {
 
 # elect-leaders [BROKER...]: gives up the records that only this broker and the named ones had, and starts this broker.
 step_elect-leaders() {
+  local brokers partitions down
   export LOST=$*
   if [[ $LOST = *[!0-9\ ]* ]] || has_word "$LOST" "$BROKER_ID"; then
     fail "name only other brokers, by id."

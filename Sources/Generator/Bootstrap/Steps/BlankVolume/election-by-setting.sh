@@ -1,11 +1,12 @@
 #!/bin/bash
 # Kafka 2.3 has no kafka-leader-election (KIP-460), but enabling this setting triggers an election (DynamicLogConfig in Kafka).
 elect_unclean() (
+  local alter='run_tool kafka-configs --entity-type brokers --entity-default --alter'
   # A running broker ignores the deletion (KAFKA-9625), and setting it to false would drop the topics' own settings (KAFKA-9254).
   # No trap runs after SIGKILL or a power loss, so warn first.
   log "unclean elections stay on until you restart each broker. If this fails, run this again."
-  alter='run_tool kafka-configs --entity-type brokers --entity-default --alter'
-  trap '$alter --delete-config unclean.leader.election.enable' EXIT
+  # shellcheck disable=SC2064  # the variable is gone when the trap runs
+  trap "$alter --delete-config unclean.leader.election.enable" EXIT
   $alter --add-config unclean.leader.election.enable=true
   sleep 5
 )

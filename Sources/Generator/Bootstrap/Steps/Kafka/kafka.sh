@@ -51,5 +51,5 @@ is_docker_active() {
 
 # Without this check, Docker commands would hang while the data volume is missing.
 require_docker() {
-  is_docker_active || fail "Docker is not running."
+  is_docker_active || fail "Docker is not running. For the cause, run: journalctl -u docker"
 }

@@ -28,6 +28,6 @@ start_companion() {
 require_kafka() {
   local name
   for name in $BROKER_SERVICES; do
-    is_running "$name" || fail "$name is not running."
+    is_running "$name" || fail "$name is not running. To start it, run: sudo kafka-node boot"
   done
 }

@@ -1,4 +1,11 @@
 #!/bin/bash
+# Implements `kafka-node stop`. The unit is inactive if an operator has started the containers by hand.
+stop_node() {
+  systemctl stop kafka-node
+  stop_containers
+  echo "Stopped until a reboot, or sudo kafka-node boot"
+}
+
 # Runs when kafka-room.service stops. That unit is always active, however Kafka was started. EC2 gives an instance about three
 # minutes to shut down (awslabs/amazon-eks-ami#2390), of which the broker gets two. The rest is for the other containers.
 stop_at_shutdown() {
@@ -18,6 +25,7 @@ stop_containers() {
   # On a full volume, step_room lists the broker again until it has exited.
   rm -f $RUN/full $RUN/stopped
   stop_temporary_controller # with blank-combined
+  flush_volume
 }
 
 # stop_broker_process REASON: containers outlive Docker's daemon (`live-restore`). The broker is the Java process that has its data
@@ -25,10 +33,18 @@ stop_containers() {
 stop_broker_process() {
   local pid
   for pid in $(pgrep java); do
-    if [ "/proc/$pid/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]; then
+    if has_kafka_data "/proc/$pid"; then
       log "stopping broker: $1"
       kill "$pid"
       timeout 120 tail --pid="$pid" -f /dev/null
+      flush_volume
     fi
   done
+}
+
+# Kafka leaves the ends of its indexes in the page cache when it stops.
+flush_volume() {
+  if mountpoint -q "$MOUNT"; then
+    sync -f "$MOUNT"
+  fi
 }

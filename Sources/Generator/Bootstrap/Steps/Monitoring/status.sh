@@ -32,6 +32,7 @@ escape_json() {
 print_status() {
   echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${1:-none}"
   echo "${2:-healthy}"
+  warn_of_group # with group
   [ "$2" ] || note_few_replicas # with few-replicas
   describe_certificates # with renewal
   df -h / "$MOUNT"
@@ -60,7 +61,7 @@ find_problems() {
   require_docker
   check_certificates # with renewal
   check_host_name
-  names=$(compose config --services 2> /dev/null) || echo "services are unknown"
+  names=$(compose config --services 2> /dev/null) || echo "services are unknown, because Compose rejects $COMPOSE_FILE."
   # Only a service from the user's compose file can have other containers than one of its own name.
   names=$(list_containers $names) # with container-names
   for name in $names; do
@@ -85,7 +86,7 @@ check_kafka() {
   check_ensemble # with ensemble
   check_quorum # with quorum
   echo "$2" | sed -En 's/.*\(id: ([0-9]*) .*-> ERROR.*/broker \1 is registered, but does not respond/p'
-  topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown"
+  topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown, because kafka-topics failed"
 }
 
 check_usage() {

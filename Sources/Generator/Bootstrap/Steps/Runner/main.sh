@@ -27,13 +27,6 @@ call_step() {
   "step_$1" "${@:2}"
 }
 
-# Implements `kafka-node stop`. The unit is inactive if an operator has started the containers by hand.
-stop_node() {
-  systemctl stop kafka-node
-  stop_containers
-  echo "Stopped until a reboot, or sudo kafka-node boot"
-}
-
 # Implements kafka-room.service. Three seconds is less than a crashed broker needs to start again. Each check is a new process,
 # because the steps `claim` and `bundle` add settings and functions.
 watch_volume() {

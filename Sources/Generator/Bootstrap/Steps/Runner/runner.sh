@@ -26,12 +26,6 @@ boot_until_done() {
   done
 }
 
-# Fails, and makes the runner wait twice as long as before, up to 8 minutes. A registry counts failed pulls towards its rate limit.
-back_off() {
-  touch $RUN/back-off
-  return 1
-}
-
 # Implements `kafka-node boot`: takes over from the service for one attempt.
 boot_once() {
   systemctl stop kafka-node-boot

@@ -34,7 +34,7 @@ step_remove-users() {
   done < <(list_stale_acls)
   # Ask Kafka again. kafka-acls trims a name that ends with a space, and then succeeds without removing anything (AclCommand).
   read_acls
-  ! describe_stale_acls | grep . || fail "could not remove these."
+  ! describe_stale_acls | grep . || fail "could not remove these users or ACLs. Remove them with kafka-configs or kafka-acls."
 }
 
 remove_acl() {

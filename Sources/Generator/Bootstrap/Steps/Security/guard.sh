@@ -4,6 +4,7 @@
 step_guard() {
   local tables rule
   for tables in 'iptables 169.254.169.254' 'ip6tables fd00:ec2::254'; do
+    block_containers $tables # with container-guard
     rule="OUTPUT -d ${tables#* } -m owner"
     tables="${tables% *} -w"
     if ! $tables -C $rule ! --uid-owner 0 -j REJECT 2> /dev/null; then

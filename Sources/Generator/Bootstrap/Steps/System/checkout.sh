@@ -6,7 +6,7 @@ step_checkout() {
     rm -rf $repo.new
     git init -q $repo.new
     cd $repo.new || exit
-    check_out_commit || back_off || fail "git fetch failed."
+    check_out_commit || back_off || fail "git fetch failed. Check the outbound internet access."
     sync
     mv $repo.new $repo
   fi

@@ -4,6 +4,8 @@ start_docker() {
   # Raise the limit on memory maps, because Kafka maps two index files for each log segment.
   sysctl -qw vm.max_map_count=1048576 || true
   systemctl enable --now docker
+  # On Debian and Ubuntu, Docker has run since its installation, which can be before the bundle's. # with guard
+  "$0" guard || true # with guard
   if ! docker compose version; then
     # Copy the Compose plugin out of its image, without starting the container.
     mkdir -p $plugins

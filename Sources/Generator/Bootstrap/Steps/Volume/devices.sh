@@ -95,7 +95,7 @@ is_volume_mounted() {
 # After an I/O error, XFS stays mounted but rejects every operation.
 check_file_system() {
   if findmnt "$MOUNT" > /dev/null && ! ls "$MOUNT" > /dev/null; then
-    fail "the file system at $MOUNT has failed. Reboot."
+    fail "the file system at $MOUNT has failed. Reboot the instance."
   fi
 }
 
@@ -103,6 +103,6 @@ check_file_system() {
 # the directory contains files. Stock AMIs have no /data (Amazon Linux 2023 user guide, "Filesystem Layout"; file-hierarchy(7)).
 lock_mount_point() {
   mkdir -p "$MOUNT"
-  [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them."
+  [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them elsewhere."
   chattr +i "$MOUNT" || true
 }

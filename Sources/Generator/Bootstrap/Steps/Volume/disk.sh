@@ -7,6 +7,7 @@ step_disk() {
     check_disks_readable
     disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
     is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+    refuse_group # with single-broker
     format_disk "$disk"
   elif was_mkfs_interrupted "$disk"; then
     format_disk "$disk"
@@ -18,7 +19,7 @@ step_disk() {
 # An unused EBS sector is all zeros, or random if encrypted.
 is_unused() {
   local count
-  count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable."
+  count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable. Repair or detach it."
   [ "$count" = 0 ]
 }
 

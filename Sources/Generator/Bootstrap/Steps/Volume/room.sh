@@ -1,7 +1,7 @@
 #!/bin/bash
 # $RUN/full and $RUN/stalled exist while the data volume is in that state. $RUN/stopped lists the containers to start once it works.
 FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
-STALL_MESSAGE="$MOUNT is stalled."
+STALL_MESSAGE="$MOUNT is stalled. Check the status of its EBS volume."
 
 # Stops Kafka while the volume is stalled, because the broker would keep leading its partitions. Also stops it before the volume
 # is full: Docker would restart it there, and Kafka 4 empties a segment if a write fails during recovery (LogLoader.recoverLog).
@@ -44,6 +44,10 @@ write_to_volume() {
   touch "$MOUNT"
   # Without -d, the Rust coreutils of Ubuntu 26.04 flush all file systems (sync.rs in github.com/uutils/coreutils).
   sync -d "$MOUNT"
+  # On a full volume, an earlier check has stopped the broker.
+  if [ -e $RUN/full ]; then
+    flush_volume
+  fi
 }
 
 # measure FIELD PATH: prints a column of df as a number, in percent or MiB.
@@ -80,7 +84,7 @@ restart_stopped() {
   local name
   for name in $BROKER_SERVICES; do
     if grep -qsx "$name" $RUN/stopped; then
-      log "starting $name"
+      log "starting $name: $MOUNT works again."
       docker restart "$name"
       sed -i "/$name/d" $RUN/stopped
     fi

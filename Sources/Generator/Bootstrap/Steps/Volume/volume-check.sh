@@ -7,6 +7,7 @@ check_volume() {
   pgrep containerd-shim || find_by_uuid
   if is_volume_mounted; then
     has_free_space || fail "$FULL_MESSAGE"
+    repair_time_indexes
     lock_if_blank # with blank
   fi
 }

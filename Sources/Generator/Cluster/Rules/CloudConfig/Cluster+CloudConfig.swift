@@ -46,9 +46,6 @@ extension Cluster {
     path.bytewise.hasPrefix("/var/lib/cloud/scripts/") || isListedScript(path)
   }
 
-  /// Whether `write_files` has a script that cloud-init itself runs.
-  package var hasCloudInitScripts: Bool { ownFiles.contains { isBootScript($0.path) && !isListedScript($0.path) } }
-
   /// Whether a file in `write_files` comes from the profile's `scripts`.
   package func isListedScript(_ path: String) -> Bool {
     hasScripts && path.removingPrefix("\(Profile.CloudConfig.scriptDirectory)/")?.utf8.first?.isASCIIDigit == true
