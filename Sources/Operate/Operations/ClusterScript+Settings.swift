@@ -51,6 +51,8 @@ extension ClusterScript {
       ("FINALIZATION", cluster.finalizationCommand ?? ""),
       ("NODE_FIXES", NodeFix.dataFixes(of: cluster).map(\.row).joined(separator: "\n")),
       ("BOOT_FIXES", NodeFix.bootFixes(of: cluster).map(\.row).joined(separator: "\n")),
+      ("INDEX_REPAIR", NodeFix.indexRepair.marker),
+      flag("FLUSHES_BY_DEFAULT", cluster.flushesByDefault),
       ("REQUIRES", cluster.dataRequirements),
       ("COST", cost.total.map(String.init) ?? ""),
       ("PRICE_CAVEAT", cluster.priceCaveat),
@@ -67,6 +69,7 @@ extension ClusterScript {
       ("CLIENT_PROTOCOL", cluster.externalClientListener.securityProtocol.value.rawValue),
       ("CLIENT_PORTS", clientPorts.map { String($0) }.joined(separator: ",")),
       ("DATA_MOUNT", cluster.data.mount.value),
+      flag("DECODES_USER_DATA", cluster.operatingSystem.decodesBase64UserData),
       ("SSH_USER", cluster.operatingSystem.user),
       ("SSH_ADDRESS", usesPublicAddress ? "PublicIpAddress" : "PrivateIpAddress"),
       ("PUBLIC_LISTENER", cluster.listeners.first(where: \.isPublic)?.name.value ?? ""),
@@ -81,6 +84,10 @@ extension ClusterScript {
       flag("WRITES_DNS", cluster.scriptWritesDNSRecords),
       flag("NEEDS_DATA", cluster.hasDynamicQuorum || cluster.migration != nil),
       flag("DYNAMIC_QUORUM", cluster.hasDynamicQuorum),
+      flag(
+        "BETWEEN_STAGES",
+        cluster.migration != nil || cluster.security?.plaintext != nil || !cluster.postponed.isEmpty
+      ),
       flag("MIGRATING", cluster.migration.map { $0.stage >= .brokers } ?? false),
     ]
     return settings + userInterfaces(of: cluster) + settingsOfTunnel(of: cluster) + settingsOfGrowth(of: cluster)

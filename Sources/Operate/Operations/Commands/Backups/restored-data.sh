@@ -39,5 +39,7 @@ stop_containers() {
   systemctl stop kafka-node-boot 2> /dev/null
   systemctl -q is-active docker || return 0
   containers=$(docker ps -q) || return
-  [ -z "$containers" ] || docker stop -t 60 $containers
+  [ -z "$containers" ] || docker stop -t 60 $containers || return
+  # The volume is set aside, and Kafka has left the ends of its indexes in the page cache.
+  timeout 60 sync -f "$MOUNT" || true
 }

@@ -59,6 +59,7 @@ review_template_version() {
   place="in a new version of the launch template $template,"
   [ "$(decode_user_data <<< "$data" | tr -d '\r')" = "$(< "$1/user-data.yaml")" ] ||
     report_warning "$place paste ${self%/*}/$1/$USER_DATA_FILE. It has other user-data."
+  if is_unreadable "$data"; then report_warning "$place paste ${self%/*}/$1/$USER_DATA_FILE again, and select $CHECKBOX. $UNREADABLE"; fi
   [ "$type" = "$(node "$broker" type)" ] || report_warning "$place select the instance type $(node "$broker" type), for which the heaps are sized."
   if has_shared_template; then broker_tag=$broker; fi
   [[ $tag = "$CLUSTER" && $id_tag = "${CLUSTER_ID:-None}" && $broker_tag = "$broker" ]] ||
@@ -75,11 +76,18 @@ review_template_version() {
   fi
 }
 
+CHECKBOX='"User data has already been base64 encoded"'
+UNREADABLE='Without that, the user-data is encoded twice, and cloud-init ignores it.'
+
+# is_unreadable ENCODED_USER_DATA: where cloud-init removes a second encoding, it gives up at a line break (maybe_b64decode in its util.py).
+is_unreadable() {
+  is_encoded_twice "$1" && [[ -z $DECODES_USER_DATA || $(base64 --decode <<< "$1" | wc -l) -gt 0 ]]
+}
+
 ROLE_RISK="every container can use the instance role${AUTHORITY_PARAMETER:+, and read the key of the CA}"
 HOP_LIMIT_RISK="With a higher one, $ROLE_RISK."
 # The hop limit applies only to the request for a token (EC2 API reference, InstanceMetadataOptionsRequest).
 TOKEN_RISK="If tokens are optional, $ROLE_RISK, whatever the hop limit."
-rendered_hop_limit() { sed -n 's/.*"HttpPutResponseHopLimit": \([0-9]*\).*/\1/p' broker*/launch-template.json | sort -n | tail -n 1; }
 
 # missing_security_groups GROUPS
 missing_security_groups() { tr , '\n' <<< "${SECURITY_GROUPS:-${security_group:-kafka-$CLUSTER}}" | select_rows id all "id!=${1//,/ }" | xargs; }
@@ -118,9 +126,16 @@ review_subnets() {
 
 # review_instance INSTANCE BROKER: BROKER is None until an instance of a shared launch template has attached a volume.
 review_instance() {
-  local data vpc zone expected
-  data=$(or_skip user-data print_marked_user_data "$1")
-  review_user_data "$1" "$2" "$data"
+  local encoded data vpc zone expected
+  encoded=$(or_skip user-data print_marked_user_data "$1")
+  # The last line tells empty user-data from a denied request.
+  data=${encoded:+$(first <<< "$encoded" | decode_user_data && echo '#')}
+  if is_unreadable "$(first <<< "$encoded")"; then
+    report_error "$1 was launched without $CHECKBOX. $UNREADABLE"
+    report_replacement "$1" "$2" keep
+  else
+    review_user_data "$1" "$2" "$data"
+  fi
   review_role "$1" "$2" "$data"
   review_volume_tags "$1" "$2"
   read -r vpc zone <<< "$(instances vpc,zone "id=$1")"
@@ -183,7 +198,7 @@ review_user_data() {
   actual=$(user_data_broker <<< "$data")
   others=$(instances id "broker=$2" broker!=None "id!=$1" | xargs)
   if ! grep -aq '^# kafka-cloud-init: ' <<< "$data"; then
-    report_warning "$1 does not have the rendered user-data, or it was encoded twice. If its broker does not start:"
+    report_warning "$1 does not have the rendered user-data. If its broker does not start:"
     report_replacement "$1" "$2" keep
   elif ! is_own_user_data <<< "$data"; then
     report_error "$1 has the user-data of another cluster."
@@ -202,8 +217,7 @@ review_user_data() {
   fi
 }
 
-# The last line tells empty user-data from a denied request.
-print_marked_user_data() { user_data "$1" && echo '#'; }
+print_marked_user_data() { encoded_user_data "$1" && echo '#'; }
 
 # A launch template tags the volume that it creates only if its tags also apply to volumes.
 review_volume_tags() {

@@ -53,16 +53,45 @@ list_subnets() {
 # choose_subnet BROKER ZONE SUBNETS: prints the profile's subnet, the one with the broker's address, the default one, or one of the kind
 # that the listeners need. SUBNETS are rows of list_subnets, and ZONE may be empty.
 choose_subnet() {
-  local subnet address id block condition is_public=${PUBLIC_LISTENER:+True}
+  local zone=$2 subnet address id block
   subnet=$(node "$1" subnet)
   address=$(node "$1" address)
   while read -r id block; do
     if [[ -z $subnet && $address ]] && is_in_blocks "$address" "$block"; then subnet=$id; fi
   done <<< "$(select_rows "$SUBNET_COLUMNS" id,block <<< "$3")"
-  for condition in default=True "public=${is_public:-False}" id!=; do
-    subnet=${subnet:-$(sort -k 3,3 -k 1,1 <<< "$3" | select_rows "$SUBNET_COLUMNS" id ${2:+"zone=$2"} "$condition" | first)}
+  if [[ -z $subnet$zone && $BROKERS = *' '* ]]; then zone=$(spread_zone "$1" "$3") || exit; fi
+  subnet=${subnet:-$(preferred_subnets "$3" id ${zone:+"zone=$zone"} | first)}
+  grep . <<< "$subnet" || fail "the VPC has no subnet${zone:+ in $zone}. Change nodes.zones or network.subnets in the profile, and render again."
+}
+
+# preferred_subnets SUBNETS OUTPUT [CONDITION]: queries the subnets of the best kind that exists, by zone.
+preferred_subnets() {
+  local kind is_public=${PUBLIC_LISTENER:+True}
+  for kind in default=True "public=${is_public:-False}" id!=; do
+    if sort -k 3,3 -k 1,1 <<< "$1" | select_rows "$SUBNET_COLUMNS" "${@:2}" "$kind" | grep .; then return; fi
   done
-  grep . <<< "$subnet" || fail "the VPC has no subnet${2:+ in $2}. Change nodes.zones or network.subnets in the profile, and render again."
+}
+
+# spread_zone BROKER SUBNETS: a broker that has a volume or an instance stays in its zone. Each of the others, in turn, gets the zone with
+# the fewest brokers among those that offer its instance type. So the result does not change while they are launched.
+spread_zone() {
+  local offered zones
+  offered=$(or_skip 'the zones of the instance type' aws ec2 describe-instance-type-offerings --location-type availability-zone \
+    --filters "Name=instance-type,Values=$(node "$1" type)" --query 'InstanceTypeOfferings[].[Location]') || exit
+  zones=$(preferred_subnets "$2" zone ${offered:+"zone=$offered"} | uniq | xargs)
+  { volumes broker,zone && instances broker,zone && nodes broker,zone zone!=-; } | awk -v wanted="$1" -v brokers="$BROKERS" -v zones="$zones" '
+    $1 != "None" && !($1 in placed) { placed[$1] = $2; count[$2]++ }
+    END {
+      split(brokers, broker, " ")
+      last = split(zones, zone, " ")
+      for (i = 1; !(wanted in placed); i++) {
+        if (broker[i] in placed) continue
+        best = zone[1]
+        for (z = 2; z <= last; z++) if (count[zone[z]] + 0 < count[best] + 0) best = zone[z]
+        placed[broker[i]] = best; count[best]++
+      }
+      print placed[wanted]
+    }'
 }
 
 # choose_subnets [CONDITION]: prints the subnets of these brokers, separated by commas.

@@ -62,13 +62,20 @@ is_user_data_current() {
   is_accepted "$1" launch "$hash"
 }
 
-user_data() {
+user_data() { encoded_user_data "$1" | decode_user_data; }
+encoded_user_data() { aws ec2 describe-instance-attribute --instance-id "$1" --attribute userData --query UserData.Value; }
+
+decode_user_data() {
   local data
-  data=$(aws ec2 describe-instance-attribute --instance-id "$1" --attribute userData --query UserData.Value) || return
-  decode_user_data <<< "$data"
+  data=$(cat)
+  if is_encoded_twice "$data"; then data=$(base64 --decode <<< "$data" | tr -d '\r'); fi
+  base64 --decode <<< "$data" 2> /dev/null | gzip -dcf 2> /dev/null | tr -d '\0' || true
 }
 
-decode_user_data() { base64 --decode 2> /dev/null | gzip -dcf 2> /dev/null | tr -d '\0' || true; }
+# The EC2 console encodes user-data.gz.base64 again unless its checkbox is selected. That file begins with H4sI.
+is_encoded_twice() { [[ $1 = SDRzS* ]]; }
+
+rendered_hop_limit() { sed -n 's/.*"HttpPutResponseHopLimit": \([0-9]*\).*/\1/p' broker*/launch-template.json | sort -n | tail -n 1; }
 
 # Reads lines of user-data, and prints them as they would be if no file were encoded.
 decode_files() {
@@ -106,11 +113,17 @@ has_rendered_template() {
 
 # outdated_own_templates BROKERS: like template_difference, but only for the launch templates that a deployment would not update.
 outdated_own_templates() {
+  local brokers broker
+  brokers=$(brokers_with_own_template "$1") || exit
+  for broker in $brokers; do template_difference "$broker"; done
+}
+
+brokers_with_own_template() {
   local broker group template
   for broker in $(instances broker "broker=$1" "group!=None ${TRACKS_RESOURCES:+$(groups_of "$1")}"); do
     group=$(instances group "broker=$broker" | first)
     template=$(describe_group "$group" "$GROUP_TEMPLATE.[LaunchTemplateName, Version]" | xargs) || exit
-    [ "$template" = "$CLUSTER-$(node "$broker" directory) \$Latest" ] || template_difference "$broker"
+    [ "$template" = "$CLUSTER-$(node "$broker" directory) \$Latest" ] || echo "$broker"
   done
 }
 

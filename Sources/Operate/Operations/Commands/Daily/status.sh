@@ -13,13 +13,14 @@ run_status() {
   # The first node also checks the cluster as a whole.
   for instance in $running; do
     time_limit=$(at_most 240) call_node "$instance" report_status "$(instances broker "id=$instance")" "${running##"$instance"*}" \
-      $(cut -d ' ' -f 1 <<< "$NODE_FIXES") > "$scratch/$instance.status" 2> "$scratch/$instance.error" || echo 'no answer' > "$scratch/$instance.status" &
+      $(fix_markers) > "$scratch/$instance.status" 2> "$scratch/$instance.error" || echo 'no answer' > "$scratch/$instance.status" &
   done
   wait
   for broker in $BROKERS; do print_broker "$broker" || problems=yes; done
   advise_on_full_volumes
   advise_on_blocked_clients
   warn_of_missing_fixes
+  warn_of_groups
   print_unclaimed_instances
   if [ "$UNTAGGED" ]; then report_untagged 2>&1; fi
   advise_on_cluster_id
@@ -77,7 +78,6 @@ print_broker() {
   [ -z "$report$advice" ]
 }
 
-# NODE_FIXES has a row for each fix that protects data: a word in the code of a node that has it, then the risk without it.
 warn_of_missing_fixes() {
   local marker risk broker instance brokers
   while read -r marker risk; do
@@ -85,9 +85,19 @@ warn_of_missing_fixes() {
       if grep -qsxF "lacks: $marker" "$scratch/$instance.status"; then echo "$broker"; fi
     done | sort -n | xargs)
     if [ "$brokers" ]; then
-      log "Warning: broker ${brokers// /, } lacks a fix, without which $risk. Run $self launch, then replace one broker at a time."
+      log "Warning: broker ${brokers// /, } lacks a fix, without which $risk. Run $self roll."
     fi
   done <<< "$NODE_FIXES"
+}
+
+# The instance of a broker that does not claim its volume belongs in no Auto Scaling group.
+warn_of_groups() {
+  local broker group
+  if [ "$CLAIMS" ]; then return; fi
+  instances broker,group group!=None broker!=None | while read -r broker group; do
+    log "Warning: broker $broker is in the Auto Scaling group $group, and a replacement would not get its data volume." \
+      "See \"In an Auto Scaling group\" in docs/paste.md."
+  done
 }
 
 # advise BROKER INSTANCE REPORT: prints what to do. It suggests `replace` only for a broker that is known to be down.

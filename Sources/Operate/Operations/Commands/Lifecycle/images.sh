@@ -2,10 +2,10 @@
 # The rows "BROKER ACTION IMAGE [PLATFORM]" that are yet to be pulled.
 pending_pulls=''
 
-# plan_pulls BROKER ACTION: follows plan_compose_changes, which saves the compose file of a node that answers in time.
+# plan_pulls BROKER ACTION
 plan_pulls() {
   local current row
-  current=$(cat "$scratch/compose-$1" 2> /dev/null || user_data "$(instance "$1")" | embedded_compose_file "$1")
+  current=$(running_compose_file "$1")
   while read -r row; do
     plan_step "Before any broker stops, pull ${row%% *} on the running nodes that need it."
     pending_pulls+="$1 $2 $row"$'\n'
@@ -99,6 +99,8 @@ print_pull_settings() {
     function flush() { if (!is_generated && tolower(item) ~ /docker|proxy|ca.(cert|trust)/) print item; item = "" }
     /^ *REGISTRIES=/ { $1 = $1; print }
     /^[-a-z]/ { flush(); is_generated = /^- (path: (\/etc\/kafka-node\/|\/usr\/sbin\/kafka-node|\/etc\/systemd\/.*\/kafka-)|systemctl )/ }
+    # Our own daemon.json, which only some packings write as a file of its own.
+    /^    [{]"live-restore": true, "log-driver": "local", "bip": "[^"]*", "default-address-pools": [^]]*[]][}]$/ { is_generated = 1 }
     !/^#/ { item = item $0 "\n" }
     END { flush() }'
 }

@@ -9,6 +9,7 @@ run_prepare() {
   take_lock
   load_untagged
   review_paste
+  warn_of_groups
   plan_launch_checks
   plan_preparation
   review_plan
@@ -104,7 +105,7 @@ print_console_choices() {
   if [[ $doubtful && -z $CLAIMS ]]; then
     echo "Warning: broker ${doubtful// /, } may have run before, and its launch template creates a blank data volume. If it has, see docs/recover.md instead."
   fi
-  if [[ $USER_DATA_FILE = *base64 ]]; then echo 'Select "User data has already been base64 encoded".'; fi
+  if [[ $USER_DATA_FILE = *base64 ]]; then echo "Select $CHECKBOX."; fi
   if [ "$(instances id broker=None)" ]; then echo "Some instances have not attached a data volume yet, which takes a few minutes."; fi
   echo "Once all instances run, run $self prepare again.${WRITES_DNS:+ The brokers wait for the DNS records that it then writes.}"
 }

@@ -89,12 +89,15 @@ plan_compose_changes() {
   instance=$(instances id "broker=$1" state=running)
   if [ "$instance" ] && current=$(time_limit=$(at_most 30) call_node "$instance" cat /etc/kafka-node/docker-compose.yml 2> /dev/null); then
     echo "$current" > "$scratch/compose-$1"
-    changes=$(list_changes "$current" "$(< "broker-$1/docker-compose.yml")")
+    changes=$(list_changes "$current" "$(< "$(compose_file "$1")")")
   fi
   if [ -z "$changes" ]; then return; fi
   plan_step "The compose file of broker $1 changes: $changes."
   plan_broker_risks "$1" "$current"
 }
+
+# running_compose_file BROKER: follows plan_compose_changes, which saves the compose file of a node that answers in time.
+running_compose_file() { cat "$scratch/compose-$1" 2> /dev/null || user_data "$(instance "$1")" | embedded_compose_file "$1"; }
 
 # plan_outage BROKER: shows the partitions that are offline or reject writes while the broker is down.
 plan_outage() {

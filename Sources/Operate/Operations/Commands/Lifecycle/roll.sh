@@ -2,6 +2,7 @@
 ## roll [--dry-run] [--new-image]
 ##   Apply the rendered changes by restarting or replacing one broker at a time. Brokers that are down go first, and the
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
+##   It replaces each instance that lacks a fix that protects data, unless its address would change.
 ##   It first pulls any new container image on the running nodes, and restarts nothing if that fails. It only warns if a
 ##   new instance may succeed, because it gets other credentials, another proxy or another architecture.
 ##   On a terminal, it asks before it lets Kafka delete records or starts an upgrade, and continues if nobody answers for five minutes.
@@ -26,18 +27,20 @@ run_roll() {
     check_replaceable "$broker"
   done
   check_successors "$missing $replaced"
+  check_flush_is_chosen
   plan_stage
   plan_deployment "$BROKERS"
   plan_dns "$missing $replaced"
   plan_brokers "$steps"
-  [ "$steps$missing" ] || plan_step "No broker needs a restart or a new instance."
+  plan_unfixed_brokers
+  [[ $steps$missing || -s $scratch/unfixed ]] || plan_step "No broker needs a restart or a new instance."
   if [[ $missing$(select_rows 'broker action' broker action!=grant <<< "$steps") ]] && balances_leaders; then
     plan_step "At the end, return each partition to its preferred leader."
     is_unbalanced=yes
   fi
   plan_topic_changes
   if is_dry_run; then
-    [ "$steps$missing" ] || echo "All brokers are up to date."
+    [[ $steps$missing || -s $scratch/unfixed ]] || echo "All brokers are up to date."
     report_topics
   fi
   review_plan
@@ -49,6 +52,7 @@ run_roll() {
   [ "$steps" ] || grow_file_systems
   run_phase deployed
   check_templates "$replaced"
+  check_template_fixes "$(< "$scratch/fixed")"
   if [ "$missing" ]; then
     wait_until have_instances
     steps=$(order_new_instances "$missing" && echo "$steps")
@@ -63,20 +67,9 @@ run_roll() {
   apply_topics
   if [ "$is_unbalanced" ]; then restore_leaders; fi
   check_backup_policy
-  echo "All brokers are up to date."
+  report_fixes
   report_topics
-  if [ "$STAGE_NEXT" ]; then log "The stage is complete. Next: $STAGE_NEXT"; else advise_after_growth; fi
-}
-
-# A growth only restarts the first broker, so its instance keeps the boot code of a single broker.
-advise_after_growth() {
-  local broker=${BROKERS%% *} missing address='It keeps its host name, so clients need no change.'
-  [[ $DYNAMIC_QUORUM && $BROKERS = *' '* ]] || return 0
-  missing=$(call_node "$(instance "$broker")" list_missing_markers $(cut -d ' ' -f 1 <<< "$NODE_FIXES") 2> /dev/null) || missing=unknown
-  if [ -z "$missing" ]; then return; fi
-  if changes_address "$broker"; then address='Its address then changes, so update the bootstrap servers of your clients.'; fi
-  log "As the final step of the growth, run $self replace $broker. Until then, that broker lacks the guards that keep a blank or restored" \
-    "volume from erasing records. $address"
+  if [ "$STAGE_NEXT" ]; then log "The stage is complete. Next: $STAGE_NEXT"; fi
 }
 
 balances_leaders() { [[ $BROKERS = *' '* ]] && ! grep -qiE "KAFKA_AUTO_LEADER_REBALANCE_ENABLE: ['\"]?false" broker-*/docker-compose.yml; }
@@ -123,6 +116,7 @@ plan_brokers() {
     if [ "$action" ]; then plan_node_acl_risks "$(instances id "broker=$broker" state=running)"; fi
     if [[ $action != replace && $action != restart ]]; then continue; fi
     plan_compose_changes "$broker"
+    plan_flush "$broker"
     plan_pulls "$broker" "$action"
     if [[ $STAGE_NAME = add-nodes ]] && ! is_stage 'done'; then
       plan_step "Broker $broker goes down only after the copy. Topics with \`replicas: 1\` in the profile can be offline meanwhile."
@@ -139,6 +133,7 @@ order_new_instances() {
   added=$(order_brokers "$1") || exit
   for broker in $(select_rows 'broker action' broker action=replace <<< "$added"); do
     check_templates "$broker"
+    check_template_fixes "$(grep -x "$broker" "$scratch/fixed")"
     instance=$(instance "$broker") || exit
     join_plan terminate "$instance" "Replace broker $broker: terminate its new instance $instance, which lacks the rendered files."
   done
@@ -152,7 +147,8 @@ roll_broker() {
     replace)
       check_has_volume "$1"
       replace "$1" "$3" "$3"
-      verify --advice "$3" runs_rendered_files "$1" ;;
+      verify --advice "$3" runs_rendered_files "$1"
+      if grep -qx "$1" "$scratch/fixed"; then verify --advice "$3" has_fixes "$1"; fi ;;
     restart)
       wait_for_others "$1" "$3"
       log "Broker $1: restarting Kafka with the new compose file"
@@ -169,7 +165,7 @@ has_rendered_compose_file() {
   local instance files
   instance=$(require_instance "$1") || exit
   files=$(call_node "$instance" describe_files) || unmet "cannot read the configuration of broker $1" || return
-  is_accepted "$1" docker-compose.yml "$(first <<< "$files")" || unmet "broker $1 does not have the rendered compose file"
+  is_compose_file_current "$1" "$(first <<< "$files")" || unmet "broker $1 does not have the rendered compose file"
 }
 
 rollback_advice() {
@@ -203,7 +199,10 @@ rank_broker() {
   # Put an unreachable instance first in the roll: after a failed roll, it may never respond.
   if [ -z "$files" ]; then echo "0 $1 replace $difference" && return; fi
   check_same_quorum "$1" "$files"
-  is_accepted "$1" docker-compose.yml "$(first <<< "$files")" || action=${action:-restart}
+  echo "$files" > "$scratch/report-$1"
+  if [ -z "$action" ]; then difference=$(fix_difference "$1" "$files") || exit; fi
+  if [ "$difference" ]; then action=replace; else withhold_flush "$1" "$files"; fi
+  is_compose_file_current "$1" "$(first <<< "$files")" || action=${action:-restart}
   if [[ $SECURED && -z $action ]] && ! is_accepted "$1" acls "$(sed -n 2p <<< "$files")"; then
     # Restart for SASL/PLAIN, because brokers read PLAIN users only at startup.
     action=grant
@@ -218,7 +217,7 @@ rank_broker() {
 # will be replaced anyway, and is otherwise unmet.
 print_node_files() {
   local status=0 files problem
-  files=$(call_node "$2" describe_files 2> "$scratch/error") || status=$?
+  files=$(call_node "$2" describe_files $(fix_markers) 2> "$scratch/error") || status=$?
   if [ $status = 0 ] && [ "$files" ]; then echo "$files" && return; fi
   if [ "$3" ] && [ $status != 254 ]; then return; fi
   problem="cannot read the configuration of broker $1: $(tail -n 1 "$scratch/error")"
@@ -241,7 +240,7 @@ quorum() { grep -E 'ZOOKEEPER_SERVERS|QUORUM_VOTERS' | sed 's/:[0-9]*//g; /,/!s/
 update_files() {
   local instance
   instance=$(require_instance "$1")
-  if [ "$2" = restart_kafka ]; then send_file "$instance" "broker-$1/docker-compose.yml"; fi
+  if [ "$2" = restart_kafka ]; then send_file "$instance" "$(compose_file "$1")"; fi
   if [ -e acls ]; then send_file "$instance" acls; fi
   time_limit=3600 call_node "$instance" install_files "${@:2}" ||
     fail "the update of broker $1 failed, so the roll stopped. Fix the error shown above, render, and run $self roll again."

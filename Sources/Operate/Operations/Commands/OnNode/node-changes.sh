@@ -1,10 +1,12 @@
 # On a node: pulls images, installs files, restarts Kafka and reassigns partitions.
-# Prints the hashes of the compose file and the ACL file, then the lines that define the quorum and the users.
+# describe_files [MARKER...]: prints the hashes of the compose file and the ACL file, then the lines that define the quorum, the flush and
+# the users, and the markers that the node lacks.
 describe_files() {
   local file
   for file in docker-compose.yml acls; do sha256sum < <(cat /etc/kafka-node/$file 2> /dev/null) | cut -c -8; done
-  grep -E 'SERVERS|VOTERS' /etc/kafka-node/docker-compose.yml || true
+  grep -E 'SERVERS|VOTERS|KAFKA_LOG_FLUSH' /etc/kafka-node/docker-compose.yml || true
   grep -s '^user ' /etc/kafka-node/acls || true
+  list_missing_markers "$@"
 }
 
 # Fails if the broker has never been started on this instance.

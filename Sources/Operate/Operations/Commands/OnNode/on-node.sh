@@ -89,7 +89,7 @@ report_status() {
   local registered='' certificates='' problems='' notes=''
   # Skip `kafka-node status` on nodes from early versions of this program, where it lists no problems.
   if [ -e /etc/kafka-node/support.sh ] || grep -qs ^find_faults /usr/sbin/kafka-node; then
-    problems=$(kafka-node status | sed '/^Filesystem /,$d; /^healthy$/d; /^all is well$/d; /certificates are .* for .* days$/d') || true
+    problems=$(kafka-node status | sed '/^Filesystem /,$d; /^healthy$/d; /^warning: /d; /^all is well$/d; /certificates are .* for .* days$/d') || true
     registered=$(sed -n '1s/.* sees brokers: //p' <<< "$problems")
     notes=$(sed -n '/^note: /p' <<< "$problems")
     problems=$(sed '1d; /^note: /d' <<< "$problems")

@@ -76,7 +76,8 @@ launch_options() {
   echo "${zone:+--placement AvailabilityZone=$zone}"
 }
 
-# launch_subnet BROKER: prints nothing for a default subnet, so that EC2 can choose a zone that offers the instance type.
+# launch_subnet BROKER: prints nothing for a default subnet, unless that spreads the brokers. EC2 can then choose a zone that offers the
+# instance type.
 launch_subnet() {
   local zone subnet vpc rows
   zone=$(data_zone "$1")
@@ -86,6 +87,7 @@ launch_subnet() {
   vpc=$(find_vpc) || exit
   rows=$(list_subnets "$vpc" all) || exit
   subnet=$(choose_subnet "$1" "$zone" "$rows") || exit
+  if [[ -z $zone && $BROKERS = *' '* ]]; then echo "$subnet" && return; fi
   select_rows "$SUBNET_COLUMNS" id "id=$subnet" default!=True <<< "$rows"
 }
 
