@@ -30,7 +30,7 @@ extension DiagnosticCollector {
     if !cluster.claimsVolumes && !cluster.routes.createGroups {
       note(
         .emptyReplacement,
-        "if an Auto Scaling group replaces an instance of `\(cluster.name)`, the new one starts with an empty data volume",
+        "if an Auto Scaling group replaces an instance of `\(cluster.name)`, the new one does not get its data volume",
         at: nil,
         help:
           "for a group that keeps the data, set `identity: volume` and `route53: {}` before the launch; see docs/paste.md"

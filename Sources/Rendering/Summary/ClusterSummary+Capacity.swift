@@ -28,6 +28,7 @@ extension ClusterSummary {
     if !unknown.isEmpty {
       lines.append("the bandwidth of \(formattedList(unknown)) is unknown, so the limit may be lower")
     }
+    if cluster.flushesByDefault { lines.append("Kafka flushes each write, so the limit may be much lower") }
     guard let rate else { return lines }
     return lines
       + limits.filter { $0.rate < rate }.map {

@@ -106,7 +106,7 @@ struct PasteSteps {
     let warning =
       cluster.claimsVolumes
       ? ""
-      : " Don't use this user-data in an Auto Scaling group: **its replacement would start with an empty data volume.** For a group, set `identity: volume` and `route53: {}` in the profile, and render again before the first launch."
+      : " Don't use this user-data in an Auto Scaling group: **a replacement would not get the data volume.** For a group, set `identity: volume`, `route53: {}` and `nodes.zones` in the profile, and render again before the first launch."
     return (
       "Start",
       "Choose Actions › Launch instance from template.\(warning)\n\n\(ClusterReadme.instanceSettings(cluster))"
