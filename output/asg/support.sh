@@ -430,12 +430,13 @@ stop_at_shutdown() {
 
 # Runs when kafka-node.service stops.
 stop_containers() {
+  # The broker may have stopped even if another container fails to.
+  trap flush_volume EXIT
   rm -f $RUN/full $RUN/stopped
   is_docker_active || stop_broker_process "Docker is not running."
   compose stop
   # On a full volume, step_room lists the broker again until it has exited.
   rm -f $RUN/full $RUN/stopped
-  flush_volume
 }
 
 # stop_broker_process REASON: containers outlive Docker's daemon (`live-restore`). The broker is the Java process that has its data
@@ -447,7 +448,6 @@ stop_broker_process() {
       log "stopping broker: $1"
       kill "$pid"
       timeout 120 tail --pid="$pid" -f /dev/null
-      flush_volume
     fi
   done
 }
@@ -485,14 +485,15 @@ repair_time_indexes() {
   if [ -z "$segments" ] || is_kafka_data_in_use; then
     return
   fi
-  log "deleting the indexes of $(wc -l <<< "$segments") segments, which Kafka will rebuild."
+  log "$(wc -l <<< "$segments") time indexes end in zeros, such as ${segments%%$'\n'*}.timeindex." \
+    "Deleting the indexes of those segments, which Kafka will rebuild from the records."
   # The time indexes go last, so that an interrupted repair finds them again.
   xargs -d '\n' printf '%s.index\0' <<< "$segments" | xargs -0 rm -f
   xargs -d '\n' printf '%s.timeindex\0' <<< "$segments" | xargs -0 rm -f
 }
 
 # Prints each segment whose last index entry has lost its timestamp, without a file extension. An entry has 8 bytes of timestamp and
-# 4 of offset. It can span two pages, so either half of the timestamp can be lost alone.
+# 4 of offset. It can span two pages, so the second half of the timestamp can be lost alone.
 list_damaged_segments() {
   local files
   files=$(find "$MOUNT/kafka-data" -name '*.timeindex' -size +11c) || return
@@ -500,7 +501,7 @@ list_damaged_segments() {
   # Fill the page cache in parallel first, because each read from EBS takes about a millisecond.
   xargs -d '\n' -n 100 -P 16 tail -qc 12 <<< "$files" > /dev/null || return
   xargs -d '\n' tail -qc 12 <<< "$files" | od -An -v -tx4 -w12 | paste - <(echo "$files") |
-    sed -En 's/^( \w+)? 0{8} [^\t]*\t(.*)\.timeindex$/\2/p'
+    sed -En 's/^ \w{8} 0{8} \w{8}\t(.*)\.timeindex$/\1/p'
 }
 
 # The indexes of a running broker end in zeros too. Containers outlive Docker's daemon, so ask Linux.
@@ -806,7 +807,23 @@ volume_id() {
 
 # False for a copy, whose .volume-id names another volume. If either id is unknown, the volume counts as the original.
 has_own_data() {
-  has_data && ! grep -qsv "$(volume_id)" "$MOUNT/.volume-id"
+  local recorded mounted
+  has_data || return
+  recorded=$(cat "$MOUNT/.volume-id" 2> /dev/null) || true
+  mounted=$(volume_id)
+  [[ -z $recorded || -z $mounted || $recorded = "$mounted" ]]
+}
+
+# Replaces the file in one rename, so that no snapshot has an empty one. An unknown id replaces nothing.
+record_volume_id() {
+  local mounted file=$MOUNT/.volume-id
+  mounted=$(volume_id)
+  if [ "$mounted" ] && ! grep -qsxF "$mounted" "$file"; then
+    echo "$mounted" > "$file.new"
+    sync "$file.new"
+    mv "$file.new" "$file"
+    sync -d "$MOUNT"
+  fi
 }
 
 # Kafka can't create its lock file in an immutable directory. This also runs before Docker restarts a previous volume's broker.
@@ -830,8 +847,7 @@ wait_if_blank() {
     done
     wait_for_cluster
   fi
-  volume_id > "$MOUNT/.volume-id"
-  sync "$MOUNT/.volume-id"
+  record_volume_id
   chattr -i "$MOUNT/kafka-data"
 }
 
@@ -924,7 +940,7 @@ fail_as_blank() {
     state='a copy of its volume'
   fi
   if find_brokers && [[ ! -v LOST && $partitions =~ $NO_LEADER && -z $(list_awaited) ]]; then
-    advice='Attach its own volume instead. If it is lost: sudo kafka-node elect-leaders'
+    advice='Attach its own volume instead. If it is lost, give up the records that only it had: sudo kafka-node elect-leaders'
   fi
   fail "this broker has $state, and would erase the replicas on broker $others. $advice"
 }

@@ -427,12 +427,13 @@ stop_at_shutdown() {
 
 # Runs when kafka-node.service stops.
 stop_containers() {
+  # The broker may have stopped even if another container fails to.
+  trap flush_volume EXIT
   rm -f $RUN/full $RUN/stopped
   is_docker_active || stop_broker_process "Docker is not running."
   compose stop
   # On a full volume, step_room lists the broker again until it has exited.
   rm -f $RUN/full $RUN/stopped
-  flush_volume
 }
 
 # stop_broker_process REASON: containers outlive Docker's daemon (`live-restore`). The broker is the Java process that has its data
@@ -444,7 +445,6 @@ stop_broker_process() {
       log "stopping broker: $1"
       kill "$pid"
       timeout 120 tail --pid="$pid" -f /dev/null
-      flush_volume
     fi
   done
 }
@@ -480,14 +480,15 @@ repair_time_indexes() {
   if [ -z "$segments" ] || is_kafka_data_in_use; then
     return
   fi
-  log "deleting the indexes of $(wc -l <<< "$segments") segments, which Kafka will rebuild."
+  log "$(wc -l <<< "$segments") time indexes end in zeros, such as ${segments%%$'\n'*}.timeindex." \
+    "Deleting the indexes of those segments, which Kafka will rebuild from the records."
   # The time indexes go last, so that an interrupted repair finds them again.
   xargs -d '\n' printf '%s.index\0' <<< "$segments" | xargs -0 rm -f
   xargs -d '\n' printf '%s.timeindex\0' <<< "$segments" | xargs -0 rm -f
 }
 
 # Prints each segment whose last index entry has lost its timestamp, without a file extension. An entry has 8 bytes of timestamp and
-# 4 of offset. It can span two pages, so either half of the timestamp can be lost alone.
+# 4 of offset. It can span two pages, so the second half of the timestamp can be lost alone.
 list_damaged_segments() {
   local files
   files=$(find "$MOUNT/kafka-data" -name '*.timeindex' -size +11c) || return
@@ -495,7 +496,7 @@ list_damaged_segments() {
   # Fill the page cache in parallel first, because each read from EBS takes about a millisecond.
   xargs -d '\n' -n 100 -P 16 tail -qc 12 <<< "$files" > /dev/null || return
   xargs -d '\n' tail -qc 12 <<< "$files" | od -An -v -tx4 -w12 | paste - <(echo "$files") |
-    sed -En 's/^( \w+)? 0{8} [^\t]*\t(.*)\.timeindex$/\2/p'
+    sed -En 's/^ \w{8} 0{8} \w{8}\t(.*)\.timeindex$/\1/p'
 }
 
 # The indexes of a running broker end in zeros too. Containers outlive Docker's daemon, so ask Linux.

@@ -5868,7 +5868,7 @@ warn_of_groups() {
   if [ "$CLAIMS" ]; then return; fi
   instances broker,group group!=None broker!=None | while read -r broker group; do
     log "Warning: broker $broker is in the Auto Scaling group $group, and a replacement would not get its data volume." \
-      "See \"In an Auto Scaling group\" in docs/paste.md."
+      "See \"Single instances in a group\" in docs/paste.md."
   done
 }
 

@@ -1,6 +1,6 @@
 #cloud-config
 # kafka-cloud-init: any of the 3 brokers of asg; a tag on its data volume sets the broker id, launch 8c05b758
-# In the EC2 console, paste user-data.gz.base64 instead of this file, and select "User data has already been base64 encoded".
+# In the EC2 console, paste user-data.gz.base64, the gzip form of this file in the same directory, and select "User data has already been base64 encoded".
 # Requires an existing data volume with the tags kafka-cluster=asg kafka-broker-id=ID
 # Requires the IAM role of instance profile kafka-asg.
 # Requires the Route 53 hosted zone example.internal.
@@ -482,6 +482,7 @@ write_files:
     main "$@"
 - path: /etc/kafka-node/support.sh
   content: |
+    # The cluster's output directory has this file with its comments.
     start_mkfs() {
       volume_serial "$1" > "$MKFS_MARKER" || true
       sync
@@ -793,11 +794,11 @@ write_files:
       fi
     }
     stop_containers() {
+      trap flush_volume EXIT
       rm -f $RUN/full $RUN/stopped
       is_docker_active || stop_broker_process "Docker is not running."
       compose stop
       rm -f $RUN/full $RUN/stopped
-      flush_volume
     }
     stop_broker_process() {
       local pid
@@ -806,7 +807,6 @@ write_files:
           log "stopping broker: $1"
           kill "$pid"
           timeout 120 tail --pid="$pid" -f /dev/null
-          flush_volume
         fi
       done
     }
@@ -833,7 +833,8 @@ write_files:
       if [ -z "$segments" ] || is_kafka_data_in_use; then
         return
       fi
-      log "deleting the indexes of $(wc -l <<< "$segments") segments, which Kafka will rebuild."
+      log "$(wc -l <<< "$segments") time indexes end in zeros, such as ${segments%%$'\n'*}.timeindex." \
+        "Deleting the indexes of those segments, which Kafka will rebuild from the records."
       xargs -d '\n' printf '%s.index\0' <<< "$segments" | xargs -0 rm -f
       xargs -d '\n' printf '%s.timeindex\0' <<< "$segments" | xargs -0 rm -f
     }
@@ -843,7 +844,7 @@ write_files:
       [ "$files" ] || return 0
       xargs -d '\n' -n 100 -P 16 tail -qc 12 <<< "$files" > /dev/null || return
       xargs -d '\n' tail -qc 12 <<< "$files" | od -An -v -tx4 -w12 | paste - <(echo "$files") |
-        sed -En 's/^( \w+)? 0{8} [^\t]*\t(.*)\.timeindex$/\2/p'
+        sed -En 's/^ \w{8} 0{8} \w{8}\t(.*)\.timeindex$/\1/p'
     }
     is_kafka_data_in_use() {
       local process
@@ -1061,7 +1062,21 @@ write_files:
       volume_serial "$(findmnt -no SOURCE "$MOUNT")" || true
     }
     has_own_data() {
-      has_data && ! grep -qsv "$(volume_id)" "$MOUNT/.volume-id"
+      local recorded mounted
+      has_data || return
+      recorded=$(cat "$MOUNT/.volume-id" 2> /dev/null) || true
+      mounted=$(volume_id)
+      [[ -z $recorded || -z $mounted || $recorded = "$mounted" ]]
+    }
+    record_volume_id() {
+      local mounted file=$MOUNT/.volume-id
+      mounted=$(volume_id)
+      if [ "$mounted" ] && ! grep -qsxF "$mounted" "$file"; then
+        echo "$mounted" > "$file.new"
+        sync "$file.new"
+        mv "$file.new" "$file"
+        sync -d "$MOUNT"
+      fi
     }
     lock_if_blank() {
       if ! has_own_data; then
@@ -1081,8 +1096,7 @@ write_files:
         done
         wait_for_cluster
       fi
-      volume_id > "$MOUNT/.volume-id"
-      sync "$MOUNT/.volume-id"
+      record_volume_id
       chattr -i "$MOUNT/kafka-data"
     }
     wait_for_cluster() {
@@ -1148,7 +1162,7 @@ write_files:
         state='a copy of its volume'
       fi
       if find_brokers && [[ ! -v LOST && $partitions =~ $NO_LEADER && -z $(list_awaited) ]]; then
-        advice='Attach its own volume instead. If it is lost: sudo kafka-node elect-leaders'
+        advice='Attach its own volume instead. If it is lost, give up the records that only it had: sudo kafka-node elect-leaders'
       fi
       fail "this broker has $state, and would erase the replicas on broker $others. $advice"
     }

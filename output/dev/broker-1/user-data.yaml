@@ -1,6 +1,6 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of dev, kafka-1.example.com, launch c28c5222
-# In the EC2 console, paste user-data.gz.base64 instead of this file, and select "User data has already been base64 encoded".
+# In the EC2 console, paste user-data.gz.base64, the gzip form of this file in the same directory, and select "User data has already been base64 encoded".
 # Not for Auto Scaling groups: a replacement would start without data. See README.md.
 # Troubleshooting: sudo kafka-node status
 write_files:
@@ -291,6 +291,7 @@ write_files:
     main "$@"
 - path: /etc/kafka-node/support.sh
   content: |
+    # The cluster's output directory has this file with its comments.
     start_mkfs() {
       volume_serial "$1" > "$MKFS_MARKER" || true
       sync
@@ -601,11 +602,11 @@ write_files:
       fi
     }
     stop_containers() {
+      trap flush_volume EXIT
       rm -f $RUN/full $RUN/stopped
       is_docker_active || stop_broker_process "Docker is not running."
       compose stop
       rm -f $RUN/full $RUN/stopped
-      flush_volume
     }
     stop_broker_process() {
       local pid
@@ -614,7 +615,6 @@ write_files:
           log "stopping broker: $1"
           kill "$pid"
           timeout 120 tail --pid="$pid" -f /dev/null
-          flush_volume
         fi
       done
     }
@@ -639,7 +639,8 @@ write_files:
       if [ -z "$segments" ] || is_kafka_data_in_use; then
         return
       fi
-      log "deleting the indexes of $(wc -l <<< "$segments") segments, which Kafka will rebuild."
+      log "$(wc -l <<< "$segments") time indexes end in zeros, such as ${segments%%$'\n'*}.timeindex." \
+        "Deleting the indexes of those segments, which Kafka will rebuild from the records."
       xargs -d '\n' printf '%s.index\0' <<< "$segments" | xargs -0 rm -f
       xargs -d '\n' printf '%s.timeindex\0' <<< "$segments" | xargs -0 rm -f
     }
@@ -649,7 +650,7 @@ write_files:
       [ "$files" ] || return 0
       xargs -d '\n' -n 100 -P 16 tail -qc 12 <<< "$files" > /dev/null || return
       xargs -d '\n' tail -qc 12 <<< "$files" | od -An -v -tx4 -w12 | paste - <(echo "$files") |
-        sed -En 's/^( \w+)? 0{8} [^\t]*\t(.*)\.timeindex$/\2/p'
+        sed -En 's/^ \w{8} 0{8} \w{8}\t(.*)\.timeindex$/\1/p'
     }
     is_kafka_data_in_use() {
       local process

@@ -25,7 +25,7 @@ package struct NodeBundle: Sendable {
   /// The function `install_bundle` writes the files.
   package init?(for nodeGroups: [[RenderedNode]], code: BootCode, in cluster: Cluster) {
     guard cluster.hasBundle, let directory = cluster.bundlePath else { return nil }
-    let functions = ShellSource.withoutComments(code.bundledSource)
+    let settings: String = NodeEnvironment.bundledText(for: nodeGroups[0][0], in: cluster)
     let files = nodeGroups.flatMap { NodeFiles(of: $0, in: cluster).otherFiles } + NodeFile.acls(of: cluster)
     var paths: Set<String> = []
     // Overwrite each file in place instead of replacing it, because a running container may have the file mounted.
@@ -37,7 +37,8 @@ package struct NodeBundle: Sendable {
       #!/bin/bash
       # What does not fit into the user-data. Nodes check this file's SHA-256, so do not edit it.
 
-      \(functions.isEmpty ? "" : functions + "\n")install_bundle() {
+      \(settings)\(ShellSource.withoutComments(code.bundledSource))
+      install_bundle() {
         umask 022
       \(commands.joined())}
 

@@ -10,6 +10,9 @@ package struct NodeEnvironment: Sendable {
   private static let path: String = "/etc/kafka-node/node.env"
   private static let brokerPath: String = "/etc/kafka-node/broker.env"
 
+  /// Public values that all nodes share and that don't compress, which the last packing moves to the bundle.
+  private static let digestNames: Set<String> = ["COMPOSE_IMAGE", "COMMIT"]
+
   /// The variables in node.env.
   private var common: [Variable]
   /// With `identity: volume`, the variables that differ between the brokers.
@@ -20,7 +23,7 @@ package struct NodeEnvironment: Sendable {
 
   /// The settings of the nodes of one launch template.
   init(of nodes: [RenderedNode], in cluster: Cluster) {
-    let ofNodes = nodes.map { Self.variables(for: $0, in: cluster) }
+    let ofNodes = nodes.map { Self.variables(for: $0, in: cluster).filter { !Self.isBundled($0, in: cluster) } }
     areBrokerFilesBundled = cluster.hasBundle
     guard cluster.hasVolumeIdentity else {
       common = ofNodes[0]
@@ -37,6 +40,15 @@ package struct NodeEnvironment: Sendable {
     let steps = BootPart.needed(by: nodes, in: cluster).filter(\.isStep).map(\.name)
     let provisional: [Variable] = [("BROKER_ID", ""), ("STEPS", steps.joined(separator: " "))]
     common = shared + provisional.filter { variable in !shared.contains { $0.name == variable.name } }
+  }
+
+  /// The assignments that the bundle has in place of node.env.
+  static func bundledText(for node: RenderedNode, in cluster: Cluster) -> String {
+    text(of: variables(for: node, in: cluster).filter { isBundled($0, in: cluster) })
+  }
+
+  private static func isBundled(_ variable: Variable, in cluster: Cluster) -> Bool {
+    cluster.bundle == .supportAndMainSteps && digestNames.contains(variable.name)
   }
 
   /// The settings with the name of the bundle, if there is one.

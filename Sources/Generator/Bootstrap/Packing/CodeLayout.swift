@@ -2,6 +2,7 @@
 package struct CodeLayout {
   static let mainPath: String = "/usr/sbin/kafka-node"
   static let supportPath: String = "/etc/kafka-node/\(BootCode.supportName)"
+  private static let commentsNote: String = "# The cluster's output directory has this file with its comments.\n"
 
   /// The text of /usr/sbin/kafka-node.
   let main: String
@@ -29,7 +30,8 @@ package struct CodeLayout {
     } else {
       main = ShellSource.shebang + code.mainSource(with: [.mainScript, .mainScriptUnlessCompact])
       supportSource = code.source(of: [.support])
-      support = packing == .commentedGzip ? supportSource : ShellSource.withoutComments(supportSource)
+      support =
+        packing == .commentedGzip ? supportSource : Self.commentsNote + ShellSource.withoutComments(supportSource)
       units = code.units
       commands = code.commands
     }

@@ -37,7 +37,7 @@ package struct UserDataTree: Sendable {
     let checkbox: String = "\"User data has already been base64 encoded\""
     return form == .text
       ? "In the EC2 console, paste this file, and do not select \(checkbox)."
-      : "In the EC2 console, paste \(Encoding.gzipBase64.fileName) instead of this file, and select \(checkbox)."
+      : "In the EC2 console, paste \(Encoding.gzipBase64.fileName), the gzip form of this file in the same directory, and select \(checkbox)."
   }
 
   private static func supportFile(of code: CodeLayout, packedAs packing: Packing) -> YAMLNode {

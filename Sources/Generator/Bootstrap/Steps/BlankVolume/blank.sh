@@ -10,7 +10,23 @@ volume_id() {
 
 # False for a copy, whose .volume-id names another volume. If either id is unknown, the volume counts as the original.
 has_own_data() {
-  has_data && ! grep -qsv "$(volume_id)" "$MOUNT/.volume-id"
+  local recorded mounted
+  has_data || return
+  recorded=$(cat "$MOUNT/.volume-id" 2> /dev/null) || true
+  mounted=$(volume_id)
+  [[ -z $recorded || -z $mounted || $recorded = "$mounted" ]]
+}
+
+# Replaces the file in one rename, so that no snapshot has an empty one. An unknown id replaces nothing.
+record_volume_id() {
+  local mounted file=$MOUNT/.volume-id
+  mounted=$(volume_id)
+  if [ "$mounted" ] && ! grep -qsxF "$mounted" "$file"; then
+    echo "$mounted" > "$file.new"
+    sync "$file.new"
+    mv "$file.new" "$file"
+    sync -d "$MOUNT"
+  fi
 }
 
 # Kafka can't create its lock file in an immutable directory. This also runs before Docker restarts a previous volume's broker.
@@ -36,8 +52,7 @@ wait_if_blank() {
     wait_for_cluster
   fi
   stop_temporary_controller # with blank-combined
-  volume_id > "$MOUNT/.volume-id"
-  sync "$MOUNT/.volume-id"
+  record_volume_id
   chattr -i "$MOUNT/kafka-data"
   restrict_directories # with keys
 }
@@ -132,7 +147,7 @@ fail_as_blank() {
     state='a copy of its volume'
   fi
   if find_brokers && [[ ! -v LOST && $partitions =~ $NO_LEADER && -z $(list_awaited) ]]; then
-    advice='Attach its own volume instead. If it is lost: sudo kafka-node elect-leaders'
+    advice='Attach its own volume instead. If it is lost, give up the records that only it had: sudo kafka-node elect-leaders'
   fi
   fail "this broker has $state, and would erase the replicas on broker $others. $advice"
 }

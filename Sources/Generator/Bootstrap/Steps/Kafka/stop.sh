@@ -19,13 +19,14 @@ stop_at_shutdown() {
 
 # Runs when kafka-node.service stops.
 stop_containers() {
+  # The broker may have stopped even if another container fails to.
+  trap flush_volume EXIT
   rm -f $RUN/full $RUN/stopped
   is_docker_active || stop_broker_process "Docker is not running."
   compose stop
   # On a full volume, step_room lists the broker again until it has exited.
   rm -f $RUN/full $RUN/stopped
   stop_temporary_controller # with blank-combined
-  flush_volume
 }
 
 # stop_broker_process REASON: containers outlive Docker's daemon (`live-restore`). The broker is the Java process that has its data
@@ -37,7 +38,6 @@ stop_broker_process() {
       log "stopping broker: $1"
       kill "$pid"
       timeout 120 tail --pid="$pid" -f /dev/null
-      flush_volume
     fi
   done
 }

@@ -12,14 +12,15 @@ repair_time_indexes() {
   if [ -z "$segments" ] || is_kafka_data_in_use; then
     return
   fi
-  log "deleting the indexes of $(wc -l <<< "$segments") segments, which Kafka will rebuild."
+  log "$(wc -l <<< "$segments") time indexes end in zeros, such as ${segments%%$'\n'*}.timeindex." \
+    "Deleting the indexes of those segments, which Kafka will rebuild from the records."
   # The time indexes go last, so that an interrupted repair finds them again.
   xargs -d '\n' printf '%s.index\0' <<< "$segments" | xargs -0 rm -f
   xargs -d '\n' printf '%s.timeindex\0' <<< "$segments" | xargs -0 rm -f
 }
 
 # Prints each segment whose last index entry has lost its timestamp, without a file extension. An entry has 8 bytes of timestamp and
-# 4 of offset. It can span two pages, so either half of the timestamp can be lost alone.
+# 4 of offset. It can span two pages, so the second half of the timestamp can be lost alone.
 list_damaged_segments() {
   local files
   files=$(find "$MOUNT/kafka-data" -name '*.timeindex' -size +11c) || return
@@ -27,7 +28,7 @@ list_damaged_segments() {
   # Fill the page cache in parallel first, because each read from EBS takes about a millisecond.
   xargs -d '\n' -n 100 -P 16 tail -qc 12 <<< "$files" > /dev/null || return
   xargs -d '\n' tail -qc 12 <<< "$files" | od -An -v -tx4 -w12 | paste - <(echo "$files") |
-    sed -En 's/^( \w+)? 0{8} [^\t]*\t(.*)\.timeindex$/\2/p'
+    sed -En 's/^ \w{8} 0{8} \w{8}\t(.*)\.timeindex$/\1/p'
 }
 
 # The indexes of a running broker end in zeros too. Containers outlive Docker's daemon, so ask Linux.
