@@ -54,7 +54,7 @@ struct BlankVolumeTests {
     let output = try run("start", on: machine(["2 1,2,3 2,3", row]))
     #expect(output.hasPrefix("kafka-node: this broker has no data, and would erase the replicas on broker 2"))
     #expect(
-      output.hasSuffix(advises ? "If it is lost: sudo kafka-node elect-leaders\n" : ". Start the other brokers.\n")
+      output.hasSuffix(advises ? "only it had: sudo kafka-node elect-leaders\n" : ". Start the other brokers.\n")
     )
   }
 
@@ -64,10 +64,11 @@ struct BlankVolumeTests {
 
   @Test(arguments: [
     ("vol01", "vol02", ":", false), ("vol01", "vol01", ":", true), ("", "vol02", ":", true), ("vol01", "", ":", true),
-    ("vol01", "vol02", "rm /brokers", false), ("vol01", "vol02", "rm /brokers; echo kafka > /unreachable", true),
+    ("vol01", "vol02", "rm /brokers", false), ("vol01", "vol02", "rm /brokers; echo kafka > /unreachable", false),
+    ("vol01", "vol02", "rm /brokers /zookeeper; echo kafka > /unreachable", false),
     ("vol01", "vol02", "sed -i 's/none/2/; s/Isr: 1/Isr: 2/' /partitions", true),
   ])
-  func `only a known copy that would lead running brokers waits`(
+  func `a known copy starts only once running brokers show that it would not lead them`(
     recorded: String,
     attached: String,
     setUp: String,
@@ -79,8 +80,8 @@ struct BlankVolumeTests {
     let output = try run("start", on: machine, after: "\(data); \(setUp); trap 'xargs < /data/.volume-id' EXIT")
     #expect(
       starts
-        ? output == "started\n\(attached)\n"
-        : output.contains(/(a copy of its volume.*elect-leaders|waiting for .*)\nvol01/),
+        ? output == "started\n\(attached.isEmpty ? recorded : attached)\n"
+        : output.contains(/has a copy of its volume.*(elect-leaders|rm .data..volume-id)\nvol01/),
       "\(output)"
     )
   }
@@ -197,7 +198,7 @@ struct BlankVolumeTests {
     try machine.replace("kafka-configs", by: "[[ $* = *--add-config* ]]")
     #expect(
       try run("elect-leaders", on: machine)
-        == "kafka-node: unclean elections stay on until you restart each broker. If this fails, run this again.\n"
+        .hasPrefix("kafka-node: unclean elections stay on until you restart each broker. If this command fails")
     )
   }
 }

@@ -5,20 +5,15 @@ import Testing
 /// How a node downloads what does not fit into its user-data.
 @Suite(.waiting, .needsMachine)
 struct BundleStepTests {
-  /// Fits without its dashboard and alerts.
-  static let monitoring = """
+  /// Does not fit with its users and its monitoring files.
+  static let full = """
     release: 8.3.0
     nodes: {count: 1, host: kafka.example.internal}
     services: [broker]
-    security: {}
+    security: {users: {\((1...300).map { "app\($0): [{topic: \"t\($0 * 7919)\"}]" }.joined(separator: ", "))}}
     metrics: {}
     delivery: [launch-template]
     """
-  /// Does not fit with its users.
-  static let full = monitoring.replacing(
-    "security: {}",
-    with: "security: {users: {\((1...300).map { "app\($0): [{topic: \"t\($0 * 7919)\"}]" }.joined(separator: ", "))}}"
-  )
 
   /// Leaves space for nothing but the code that downloads the bundle.
   private static let crowded = {
@@ -46,17 +41,6 @@ struct BundleStepTests {
     )
     #expect(run.output == "")
     return machine
-  }
-
-  @Test func `monitoring files replace the content of the files that the containers have mounted`() throws {
-    let run = try machine(Self.monitoring).run(
-      """
-      cd /etc/kafka-node/services; files=$(echo prometheus/etc/prometheus/{alerts,prometheus}.yml grafana/etc/grafana/boards/kafka.json)
-      stat -c %i $files > /before; cat $files
-      kafka-node board; stat -c %i $files | cmp - /before; grep -cx '{}' $files | cut -d : -f 2; grep -c 'HUP prometheus' /calls
-      """
-    )
-    #expect(run.output == "{}\n{}\n{}\n0\n0\n0\n1\n")
   }
 
   @Test func `a full bundle brings users and their steps, and a reboot neither calls AWS nor overwrites them`() throws {
@@ -103,7 +87,7 @@ struct BundleStepTests {
     let files = try userDataFiles(profile: "cluster: prod\n" + Self.full)
     let loader = try #require(files[supportPath])
     let names = try #require(files["/bundle.sh"]).matches(of: #/\n([a-z_]+)\(\) /#).map(\.output.1)
-    let words = Set(loader.matches(of: #/[a-z_]+/#).map(\.output))
+    let words = Set(loader.matches(of: #/[a-z0-9_-]+/#).map(\.output))
     let missing = names.filter {
       words.contains($0) && !loader.contains("\($0)() {") && !loader.contains("has_command \($0)")
     }

@@ -38,4 +38,24 @@ struct GuardTests {
         """
     )
   }
+
+  /// The service is on the machine's own loopback interface, and the container is a network namespace behind a veth pair.
+  @Test(arguments: [("", "blocked"), (", metadata_hop_limit: 2", "reached")])
+  func `a container reaches the service only if the profile raises the hop limit`(setting: String, result: String)
+    throws
+  {
+    let machine = try Machine(profile: Machine.secured.replacing("m5.large", with: "m5.large" + setting))
+    try machine.connect()
+    let run = try machine.run(
+      """
+      mkfifo /ready; unshare -n sh -c 'echo $$ > /ready; exec tail -f /dev/null' &
+      read -r container < /ready
+      ip link add host type veth peer name guest netns $container; ip address add 198.18.0.1/24 dev host; ip link set host up
+      nsenter -n -t $container sh -c 'ip address add 198.18.0.2/24 dev guest; ip link set guest up; ip route add default via 198.18.0.1'
+      ask() { "$@" /usr/bin/curl -sm 1 -o /dev/null -X PUT http://169.254.169.254/latest/api/token && echo reached || echo blocked; }
+      ask nsenter -n -t $container; kafka-node guard; kafka-node guard; ask nsenter -n -t $container; ask env
+      """
+    )
+    #expect(run.output == "reached\n\(result)\nreached\n")
+  }
 }

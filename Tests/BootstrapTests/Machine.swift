@@ -350,8 +350,8 @@ func files(ofUserData document: String, bundle: String?) throws -> [String: Stri
       )
     } + (bundle.map { [("/bundle.sh", $0)] } ?? [])
   )
-  // What support.sh writes: the units, and the end of node.env.
-  let added = (written[supportPath] ?? "").matches(of: #/(?s)(?:/dev/stdin|cat >>) (\S+) << 'EOF'\n(.*?)EOF\n/#)
+  // What support.sh writes: the units.
+  let added = (written[supportPath] ?? "").matches(of: #/(?s)/dev/stdin (\S+) << 'EOF'\n(.*?)EOF\n/#)
   return written.merging(added.map { (String($0.output.1), String($0.output.2)) }, uniquingKeysWith: +)
 }
 

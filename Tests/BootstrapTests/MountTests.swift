@@ -50,7 +50,7 @@ struct MountTests {
   @Test func `files below the mount point stop the step, since containers could have written them`() throws {
     try machine.attachDataVolume()
     let run = try machine.run("mkdir /data; touch /data/file; kafka-node mount; findmnt /data")
-    #expect(run.output == "kafka-node: /data contains files on the root disk. Move them.\n")
+    #expect(run.output == "kafka-node: /data contains files on the root disk. Move them elsewhere.\n")
   }
 
   @Test func `another disk at the mount point stays there and stops the step`() throws {

@@ -57,6 +57,10 @@ struct NodeMessageTests {
   @Test(arguments: [
     ("a blank volume", ":", "start_without 1 3", "done\nvol02\n"),
     ("a copy", "touch /data/kafka-data/recovery-point-offset-checkpoint", "accept_copy", "failed\n"),
+    (
+      "a copy without peers", "touch /data/kafka-data/recovery-point-offset-checkpoint; echo kafka > /unreachable",
+      "accept_copy", "failed\n"
+    ),
     ("a blank volume, which is no copy", ":", "accept_copy", "failed\nvol01\n"),
     ("no reply from the other brokers", "mv /brokers /later", "start_without 1 3", "failed\nvol01\n"),
   ])

@@ -37,7 +37,7 @@ import Testing
     """,
     Machine.plain + "\nscripts: [a]\ncloud_config: {timezone: UTC}\n",
     "release: 7.9.8\nnodes: {count: 3, host: 'k{id}.example.internal'}\n",
-    BundleStepTests.monitoring, BundleStepTests.full,
+    BundleStepTests.full,
     Machine.secured.replacing(
       "count: 1, host: kafka.example.internal",
       with: "count: 3, host: 'k{id}.example.internal', zones: [eu-west-1a]"

@@ -63,7 +63,10 @@ struct StatusTests {
         "echo 'a:1 (id: 1 rack: null) -> ERROR: time-out' > /brokers",
         "this broker did not respond in time. If that lasts while the other nodes work: sudo docker restart broker"
       ),
-      ("mkdir -p /run/kafka-node; touch /run/kafka-node/stalled", "kafka-node: /data is stalled."),
+      (
+        "mkdir -p /run/kafka-node; touch /run/kafka-node/stalled",
+        "kafka-node: /data is stalled. Check the status of its EBS volume."
+      ),
       (
         "printf 'broker Up 2 minutes\\nzookeeper Exited (1) 2 minutes ago\\nown Up 1 minute\\n' > /containers",
         "container zookeeper is not up: Exited (1) 2 minutes ago"
@@ -90,7 +93,10 @@ struct StatusTests {
         "printf '\\tTopic: a\\tPartition: 0\\tLeader: none\\tReplicas: 2\\tIsr: \\n' > /list",
         "1 of 1 partitions have no leader. Do not restart or replace this node."
       ),
-      ("rm /etc/kafka-node/docker-compose.yml", "services are unknown"),
+      (
+        "rm /etc/kafka-node/docker-compose.yml",
+        "services are unknown, because Compose rejects /etc/kafka-node/docker-compose.yml."
+      ),
       ("sed -i 1d /containers", "container zookeeper is not up: missing"),
       (
         "echo '10.9.9.9 kafka-1.example.internal' >> /etc/hosts",
@@ -101,7 +107,10 @@ struct StatusTests {
         "printf '#!/bin/sh\\necho E: mirror down; exit 100' > /commands/apt-get; touch /interrupted; kafka-node boot &> /dev/null",
         "step packages failed: E: mirror down"
       ),
-      ("echo 'exit 1' > /commands/kafka-topics", "partitions are unknown. Do not restart or replace this node."),
+      (
+        "echo 'exit 1' > /commands/kafka-topics",
+        "partitions are unknown, because kafka-topics failed. Do not restart or replace this node."
+      ),
       (
         "printf '\\tTopic: a\\tPartition: %s\\tLeader: 1\\tReplicas: 1,2\\tIsr: %s\\n' 0 1,2 1 2 2 '' > /list",
         "2 of 3 partitions are under-replicated. Do not restart or replace this node."
@@ -252,7 +261,7 @@ struct StatusTests {
     let run = try machine.run(
       "mv /bundle.sh /etc/kafka-node; . /on-node.sh; list_missing_markers \(markers.joined(separator: " ")) later_fix"
     )
-    #expect(markers.count == 7 && run.output == "lacks: later_fix\n", "\(run.output)")
+    #expect(markers.count == 8 && run.output == "lacks: later_fix\n", "\(run.output)")
   }
 
   @Test(

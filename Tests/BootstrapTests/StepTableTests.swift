@@ -23,7 +23,6 @@ import Testing
       "cd '\(Scratch.checkout.path)/Sources/Generator/Bootstrap' && grep -rh '# with' Steps Units"
     ).output
     let names = lines.split(separator: "\n").compactMap { ShellSource.directive(in: $0)?.part }
-    // `SystemFiles.scriptRunner` defines that name.
-    #expect(Set(names).subtracting(BootPart.all.map(\.name)) == ["settings"])
+    #expect(!names.isEmpty && Set(names).subtracting(BootPart.all.map(\.name)) == [])
   }
 }

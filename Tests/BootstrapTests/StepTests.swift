@@ -93,7 +93,7 @@ struct StepTests {
     let run = try Machine(profile: Machine.withRegistry).run(
       "echo \(container) > /stopped; kafka-node services; grep -c ' up ' /calls"
     )
-    #expect(run.output == "kafka-node: \(container) is not running.\n0\n")
+    #expect(run.output == "kafka-node: \(container) is not running. To start it, run: sudo kafka-node boot\n0\n")
   }
 
   @Test func `services applies an edit of the broker, even if no companion depends on it`() throws {

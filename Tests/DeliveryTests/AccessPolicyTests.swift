@@ -62,7 +62,7 @@ import Testing
   }
 
   @Test
-  func `a role of a secured cluster can read and decrypt only the CA parameter`()
+  func `a role of a secured cluster can read and decrypt only the CA parameter and the bundle`()
     throws
   {
     let scratch = try Scratch()
@@ -84,7 +84,8 @@ import Testing
         #""kms:EncryptionContext:PARAMETER_ARN": "arn:aws:ssm:eu-west-1:ACCOUNT:parameter/kafka-cloud-init/safe""#
       )
     )
-    #expect(policy.matches(of: /ssm:GetParameter|kms:Decrypt/).count == 2)
+    #expect(policy.matches(of: /ssm:GetParameter|kms:Decrypt/).count == 3)
+    #expect(policy.contains(":parameter/kafka-cloud-init/safe/board/"))
     #expect(policy.contains(#""arn:aws:kms:eu-west-1:ACCOUNT:key/1234abcd-12ab-34cd-56ef-1234567890ab""#))
     // A generated key has no id yet, so the policy matches its alias.
     #expect(try scratch.run(["render", "cluster.yaml", "--set", "security={}"]).status == 0)

@@ -20,7 +20,7 @@ struct LaunchTemplateTests {
     let text = try value(".UserData", scratch, "prod/broker-\(node)")
     #expect(text.dropLast().allSatisfy { $0.isASCII && !$0.isWhitespace })
     #expect(
-      Data(base64Encoded: String(text.dropLast())) == (try scratch.data("output/prod/broker-\(node)/user-data.yaml"))
+      try text.dropLast() == scratch.read("output/prod/broker-\(node)/user-data.gz.base64")
     )
   }
 

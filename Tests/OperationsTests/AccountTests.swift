@@ -52,7 +52,7 @@ import Testing
       delivery: [cloudformation]
       instance: {type: m5.xlarge}
       services: [zookeeper, broker]
-      metrics: {}
+      alarms: {email: ops@example.com}
       """
     )
     let template = try scratch.read("output/orders/cloudformation.yaml")

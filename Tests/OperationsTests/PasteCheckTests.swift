@@ -152,4 +152,55 @@ import Testing
     )
     #expect(outcome.output.contains("Balanced only") == isReported && outcome.errors.isEmpty, "\(outcome)")
   }
+
+  @Test(arguments: [("debian-12", "", true), ("ubuntu-24.04", "", false), ("ubuntu-24.04", "\\n", true)])
+  func `a missed base64 checkbox is a mistake only where cloud-init ignores the result`(
+    system: String,
+    end: String,
+    isMistake: Bool
+  ) throws {
+    let lines = try linesInNewAccount(
+      #"""
+      touch lab/no-claim; draw --set instance.operating_system=\#(system); administrator prepare
+      cp -r output/orders slip; printf '\#(end)' >> slip/broker-1/user-data.gz.base64
+      sed -i 's/already been base64 encoded//' slip/README.md
+      console slip < log
+      cluster prepare || echo refused
+      said 'base64 again, and select|launched without "User data has already|other user-data|not have the rendered' || true
+      """#
+    )
+    #expect(
+      lines == (isMistake ? ["refused", "base64 again, and select", "launched without \"User data has already"] : [])
+    )
+  }
+
+  @Test func `prepare and status warn of a group whose replacement would lose the volume`() throws {
+    let lines = try linesInNewAccount(
+      """
+      touch lab/no-claim; echo 1 > lab/brokers; draw; administrator prepare
+      console output/orders < log
+      aws autoscaling create-auto-scaling-group --auto-scaling-group-name own --min-size 0 --max-size 1 \
+        --launch-template LaunchTemplateName=orders-broker-1 --vpc-zone-identifier $(default_subnet a)
+      aws ec2 create-tags --resources $(running) --tags Key=aws:autoscaling:groupName,Value=own
+      for command in prepare status; do cluster $command; said 'broker 1 is in the Auto Scaling group own'; done
+      """
+    )
+    #expect(lines == Array(repeating: "broker 1 is in the Auto Scaling group own", count: 2))
+  }
+
+  @Test func `launch spreads new brokers without zones, and a running one stays in its zone`() throws {
+    let lines = try linesInNewAccount(
+      """
+      touch lab/no-claim
+      placement() { running "join(' ', [Tags[?Key == 'kafka-broker-id'] | [0].Value, Placement.AvailabilityZone])" | sort | xargs; }
+      printf 'us-east-1%s\\n' b c d f > offered
+      echo "if [[ \\$* = *InstanceTypeOfferings*.[[]Location* ]]; then cat $PWD/offered; exit; fi" > lab/replies
+      draw; sed -i 's/count: 1/count: 3/; s/, zones: .us-east-1a.//' cluster.yaml; "$PROGRAM" render cluster.yaml &> log
+      administrator launch; placement
+      printf 'us-east-1%s\\n' a b c d f > offered
+      cluster replace 2; placement
+      """
+    )
+    #expect(lines == Array(repeating: "1 us-east-1b 2 us-east-1c 3 us-east-1d", count: 2))
+  }
 }

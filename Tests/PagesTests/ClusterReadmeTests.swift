@@ -91,7 +91,7 @@ import Testing
 
   @Test func `the steps for plain instances include DNS, and warn that a replacement starts empty`() throws {
     let text = try readme(Self.three + "delivery: [launch-template]\n")
-    #expect(text.contains("writes the DNS records") && text.contains("would start with an empty data volume"))
+    #expect(text.contains("writes the DNS records") && text.contains("would not get the data volume"))
   }
 
   @Test(arguments: ["terraform", "cloudformation", "launch-template"], ["fixed", "volume"])

@@ -78,7 +78,7 @@ import Testing
 
   @Test func `files are grouped by node, followed by the cluster-wide files`() throws {
     let paths = try rendering(Self.heads[0], encoding: .gzip).files.map(\.path)
-    let node = ["user-data.yaml", "user-data.gz", "docker-compose.yml", "launch-template.json"]
+    let node = ["user-data.yaml", "user-data.gz", "user-data.gz.base64", "docker-compose.yml", "launch-template.json"]
     let nodes = (1...3).flatMap { id in node.map { "broker-\(id)/\($0)" } }
     #expect(
       paths == ["cluster.json"] + nodes + [

@@ -49,7 +49,7 @@ import YAML
     let plain = try document("delivery: [launch-template]").prefix(before: "write_files:")
     #expect(
       plain.bytewise.contains(
-        "Not for Auto Scaling: a new node has no data. Render with identity: volume and route53: {}"
+        "Not for Auto Scaling groups: a replacement would start without data."
       )
         && !plain.bytewise.contains("Requires")
     )

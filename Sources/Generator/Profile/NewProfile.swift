@@ -238,12 +238,9 @@ package struct NewProfile: Sendable {
   }
 
   private static func comment(on form: UserDataForm) -> String {
-    switch form {
-    case .text: "You paste user-data.yaml. `gzip` has more space, and leaves every file in user-data.yaml readable."
-    case .gzip: "The user-data is compressed to fit EC2's 16 KB; user-data.yaml is its readable copy."
-    case .bundle:
-      "EC2's 16 KB of user-data are too tight, so the nodes download part of their code from Parameter Store."
-    }
+    form == .bundle
+      ? "EC2's 16 KB of user-data are too tight, so the nodes download part of their code from Parameter Store."
+      : "The user-data is compressed to fit EC2's 16 KB; user-data.yaml is its readable copy."
   }
 
   /// The size in GiB of a root volume that holds the operating system, Docker, and the images of two releases.

@@ -19,7 +19,9 @@ package struct PreviousUserData: Sendable {
   /// Whether the bundle has more than the monitoring files, so that nodes wait for it.
   package var hasBundleWithSteps: Bool { bundle.map(NodeBundle.hasSteps) == true }
 
-  /// `document` is the first node's user-data.yaml. The files decide if the manifest doesn't record the form.
+  /// `document` is the first node's user-data.yaml.
+  ///
+  /// The files decide if the manifest doesn't record the form.
   mutating func add(document: YAMLNode?, encodings: [Encoding], manifest: RenderManifest) {
     self.encodings = encodings
     if let recorded: UserDataForm = manifest.text(RenderManifest.formKey).flatMap(UserDataForm.init) {

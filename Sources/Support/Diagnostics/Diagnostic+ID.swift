@@ -134,7 +134,6 @@ extension Diagnostic.ID {
   package static let newCluster: Self = .init("new-cluster")
   package static let noOwnZone: Self = .init("no-own-zone")
   package static let securedWithoutAlarms: Self = .init("secured-without-alarms")
-  package static let securityFixPending: Self = .init("security-fix-pending")
   package static let serviceGivenTwice: Self = .init("service-given-twice")
   package static let severalClusters: Self = .init("several-clusters")
   package static let severalOrders: Self = .init("several-orders")

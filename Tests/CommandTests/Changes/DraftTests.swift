@@ -101,7 +101,11 @@ import Testing
     #expect(try scratch.run(["render", "kraft-dev"]).status == 0)
     let three = ["kraft-dev", "--set", "nodes.count=3"]
     #expect(try scratch.run(["plan"] + three).output.hasPrefix("kraft-dev: 3 brokers"))
-    #expect(try scratch.run(["render", "--stdout", "--node", "3"] + three).output.contains("QUORUM_VOTERS"))
+    #expect(
+      try scratch.run(["render", "--stdout", "--encoding", "plain", "--node", "3"] + three).output.contains(
+        "QUORUM_VOTERS"
+      )
+    )
   }
 
   @Test func `init writes a draft`() throws {
@@ -124,6 +128,6 @@ import Testing
   }
 
   @Test func `an unchanged draft still names the file to paste`() throws {
-    #expect(try render([], in: rendered()).output.contains("paste output/prod/broker-1/user-data.yaml"))
+    #expect(try render([], in: rendered()).output.contains("paste output/prod/broker-1/user-data.gz.base64"))
   }
 }

@@ -39,10 +39,10 @@ import Testing
     #expect(
       outcome.output.hasSuffix(
         """
-        output/kraft-prod: 3 nodes; the user-data is output/kraft-prod/broker-1/user-data.yaml (one for each broker)
+        output/kraft-prod: 3 nodes; the user-data is output/kraft-prod/broker-1/user-data.gz.base64 (one for each broker)
           brokers 1, 2 and 3: the change to `controller` and `broker` needs a restart
           first: if you use a launch template other than `kraft-prod-broker-ID`, add a version to it with the user-data \
-        output/kraft-prod/broker-ID/user-data.yaml
+        output/kraft-prod/broker-ID/user-data.gz.base64
           next: brokers 1, 2 and 3: `./output/kraft-prod/cluster.sh roll` restarts the brokers one at a time
           without cluster.sh: follow "Change a setting" in docs/by-hand.md
 

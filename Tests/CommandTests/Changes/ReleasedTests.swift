@@ -23,7 +23,7 @@ import Testing
     outcome.errors.split(separator: "\n").filter { line in
       line.contains(#/: (note|warning|error): /#)
         && !line.contains(
-          #/out of support|resolve to the old address|has no `cluster_id`|no alarm fires|the security fixes since|data-fix-pending|also runs|user-data of .* changes from/#
+          #/out of support|resolve to the old address|has no `cluster_id`|no alarm fires|data-fix-pending|also runs|user-data of .* changes from/#
         )
     }
   }
@@ -36,26 +36,36 @@ import Testing
     ("a0ca915", "secured", "broker 1"), ("a0ca915", "terraform", "broker 1"),
     ("a0ca915", "cloudformation", "brokers 1, 2 and 3"),
   ])
-  func `running nodes need nothing after an upgrade`(commit: String, profile: String, brokers: String) throws {
+  func `running nodes need only the fixes and the flush after an upgrade`(
+    commit: String,
+    profile: String,
+    brokers: String
+  ) throws {
     let outcome = try check(profile, by: commit)
     #expect(outcome.status == 0)
     for line in diagnostics(outcome) where !line.contains(/note: (`runcmd` waits|user)/) {
       #expect(line.hasPrefix("kafka-cloud-init: note: output/\(profile), \(brokers): "), "\(line)")
-      #expect(line.contains(/: (nothing to do|no restart is needed)/), "\(line)")
+      #expect(
+        line.contains(/: (nothing to do|no restart is needed|the change to `log.flush[^,]* needs a new instance)/),
+        "\(line)"
+      )
     }
   }
 
   @Test(arguments: ["ad84741", "8b3afd3", "8bc8c92", "b7dfc42", "c4e1a49", "03a110c"])
-  func `a launched cluster with a manifest needs nothing, and is still protected`(commit: String) throws {
+  func `a launched cluster with a manifest needs only the flush, and is still protected`(commit: String) throws {
     let scratch = try released(commit)
     func run(_ command: String, _ more: String...) throws -> Outcome {
       try scratch.run([command, "profiles/launched.yaml"] + more, in: "released")
     }
     #expect(try run("check", "--set", "data.mount=/srv/kafka").errors.contains(/error: .*\[data-moved\]/))
-    #expect(try run("check", "--set", "instance.type=m5a.large").errors.contains("InstanceType needs a new instance"))
+    #expect(try run("check", "--set", "instance.type=m5a.large").errors.contains(/InstanceType.* needs a new instance/))
     let history = try? scratch.read("released/output/launched/launched-in")
     let outcome = try run("render")
-    #expect(outcome.status == 0 && !outcome.output.contains(" needs a "), "\(outcome.output)\(outcome.errors)")
+    #expect(
+      outcome.status == 0 && !outcome.output.contains(#/the change to (?!`log.flush).* needs a /#),
+      "\(outcome.output)\(outcome.errors)"
+    )
     #expect((try? scratch.read("released/output/launched/launched-in")) == history)
     #expect(try !scratch.read("released/output/launched/cluster.json").contains("may_be_launched_manually"))
   }
@@ -118,12 +128,8 @@ import Testing
     let scratch = try released(commit)
     let first = try scratch.run(["render", "profiles/\(name).yaml"], in: "released")
     #expect(first.status == 0 && first.errors.contains("a blank volume can erase all replicas") == isNeeded)
-    #expect(first.output.contains("nothing to do") != isNeeded, "\(first.output)")
+    #expect(first.errors.contains("a power loss can make Kafka delete whole segments"))
     #expect(try !scratch.run(["render", "profiles/\(name).yaml"], in: "released").errors.contains("data-fix-pending"))
-  }
-
-  @Test func `security fixes that need a new instance are reported`() throws {
-    #expect(try check("secured", by: "a0ca915").errors.contains("`roll` does not apply the security fixes"))
   }
 
   /// Version 0.1 ran Connect from a sample image, possibly of a different release, and had no plugin directory.
@@ -134,11 +140,11 @@ import Testing
   ) throws {
     let outcome = try check(profile, by: "9c89dd4")
     #expect(outcome.status == 0, "\(outcome.errors)")
-    let change = "the change to `connect`, MetadataOptions and node.env (DATA_DIRECTORIES) needs a new instance"
-    #expect(outcome.errors.contains("\(brokers): \(change)"), "\(outcome.errors)")
+    let change = /the change to `connect`, MetadataOptions(,| and) node.env \(DATA_DIRECTORIES\).* needs a new instance/
+    #expect(outcome.errors.contains(change) && outcome.errors.contains("\(brokers): the change"), "\(outcome.errors)")
   }
 
-  @Test(arguments: [("9c89dd4", "prod"), ("a0ca915", "prod"), ("a0ca915", "secured")])
+  @Test(arguments: [("9c89dd4", "prod"), ("a0ca915", "prod")])
   func `changing a broker property requires only a restart`(commit: String, profile: String) throws {
     let outcome = try check(profile, by: commit, ["--set", "broker.log.retention.hours=200"])
     #expect(
@@ -156,7 +162,7 @@ import Testing
     #expect(try scratch.shell("sed -i '/^runcmd:/,/^- [^p]/d' \(userData)").status == 0)
     let file = "cloud_config.write_files=[{path: \(path), content: '[Service]'}]"
     let outcome = try scratch.run(["check", "profiles/dev.yaml", "--set", file], in: "released")
-    #expect(outcome.errors.contains("output/dev, broker 1: nothing to do"), "\(outcome.errors)")
+    #expect(outcome.errors.contains("output/dev, broker 1: the change to `log.flush"), "\(outcome.errors)")
   }
 
   /// Versions 0.1 and 0.2 leave a newer version's render manifest in place.

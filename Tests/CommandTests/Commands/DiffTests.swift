@@ -44,13 +44,13 @@ import Testing
              ports: ['29092:29092', '9092:9092']
              volumes:
 
-        output/kraft-prod, also updated: broker-ID/user-data.yaml, broker-ID/launch-template.json, index.html and README.md (brokers 1, 2 \
+        output/kraft-prod, also updated: broker-ID/user-data.yaml, broker-ID/user-data.gz.base64, broker-ID/launch-template.json, index.html and README.md (brokers 1, 2 \
         and 3)
 
         output/kraft-prod
           brokers 1, 2 and 3: the change to `controller` and `broker` needs a restart
           first: if you use a launch template other than `kraft-prod-broker-ID`, add a version to it with the user-data \
-        output/kraft-prod/broker-ID/user-data.yaml
+        output/kraft-prod/broker-ID/user-data.gz.base64
           next: brokers 1, 2 and 3: `./output/kraft-prod/cluster.sh roll` restarts the brokers one at a time
           without cluster.sh: follow "Change a setting" in docs/by-hand.md
 
@@ -70,14 +70,14 @@ import Testing
   }
 
   @Test func `a change in only the encoded file is shown decoded`() throws {
-    let scratch = try rendered("dev", ["--encoding", "base64"])
-    let packed = "output/dev/broker-1/user-data.base64"
+    let scratch = try rendered("quickstart", ["--encoding", "base64"])
+    let packed = "output/quickstart/broker-1/user-data.base64"
     let script =
       "base64 --decode \(packed) | sed 's/DEVICE=..dev.sdf./DEVICE=other/' | base64 --wrap=0 > x; mv x \(packed)"
     #expect(try scratch.shell(script).status == 0)
-    let outcome = try scratch.run(["render", "dev", "--check", "--encoding", "base64"])
-    let change = "\(packed), /etc/kafka-node/node.env\n@@ line 1 @@\n-DEVICE=other\n+DEVICE='/dev/sdf'\n"
-    #expect(outcome.output.contains(change), "\(outcome.output)")
+    let outcome = try scratch.run(["render", "quickstart", "--check", "--encoding", "base64"])
+    #expect(outcome.output.hasPrefix("\(packed), /etc/kafka-node/node.env\n@@ line "))
+    #expect(outcome.output.contains("\n-DEVICE=other\n+DEVICE='/dev/sdf'\n"), "\(outcome.output)")
   }
 
   /// A line with this many base64 characters in a row is not a hash or a path.
@@ -173,7 +173,7 @@ import Testing
     #expect(
       outcome.output == """
         ["output/kraft-prod",false,{"id":2,"action":"restart","changes":[{"service":"controller"},{"service":"broker"}]},1,\
-        {"path":"broker-1/docker-compose.yml","change":"changed"}]
+        {"path":"broker-1/user-data.gz.base64","change":"changed"}]
 
         """
     )

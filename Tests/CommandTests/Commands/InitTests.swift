@@ -52,8 +52,8 @@ import Testing
         # To run fewer, list those that should stay under `services`; see docs/services.md.
         # The launch sets up daily snapshots of the data volumes; `plan` shows the cost.
         backup: {days: 7}
-        # You paste user-data.yaml. `gzip` has more space, and leaves every file in user-data.yaml readable.
-        user_data_form: text
+        # The user-data is compressed to fit EC2's 16 KB; user-data.yaml is its readable copy.
+        user_data_form: gzip
         # Brokers create no topics on their own. List yours here; see docs/use.md.
         # topics:
         #   events: {partitions: 6, config: {retention.ms: 86400000}}
@@ -99,14 +99,14 @@ import Testing
     }
   }
 
-  @Test(arguments: [("--brokers 1", true), ("--brokers 1 --asg", true), ("--dev", false), ("--brokers 3", false)])
-  func `a single broker flushes each write, unless it is for development`(_ options: String, _ flushes: Bool) throws {
+  @Test(arguments: ["--brokers 1", "--brokers 1 --asg", "--dev", "--brokers 3"])
+  func `a new profile in one zone flushes each write without naming the property`(_ options: String) throws {
     let arguments = ["init", "orders", "--zones", "us-east-1a"] + options.split(separator: " ").map(String.init)
     #expect(try scratch.run(arguments).status == 0)
     #expect(try scratch.run(["render", "orders"]).status == 0)
     let file = try scratch.read("output/orders/broker-1/docker-compose.yml")
-    #expect(file.contains("KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1\n") == flushes)
-    #expect(try scratch.read("profiles/orders.yaml").contains("delete log.flush.interval.messages") == flushes)
+    #expect(file.contains("KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1\n"))
+    #expect(try !scratch.read("profiles/orders.yaml").contains("flush"))
   }
 
   @Test func `a type with too little memory is rejected, and the suggested type passes check`() throws {

@@ -15,6 +15,7 @@ import Testing
         "dev/broker-1",
         "dev/broker-1/docker-compose.yml",
         "dev/broker-1/launch-template.json",
+        "dev/broker-1/user-data.gz.base64",
         "dev/broker-1/user-data.yaml",
         "dev/cluster.json",
         "dev/cluster.sh",
@@ -33,14 +34,17 @@ import Testing
         "prod/broker-1",
         "prod/broker-1/docker-compose.yml",
         "prod/broker-1/launch-template.json",
+        "prod/broker-1/user-data.gz.base64",
         "prod/broker-1/user-data.yaml",
         "prod/broker-2",
         "prod/broker-2/docker-compose.yml",
         "prod/broker-2/launch-template.json",
+        "prod/broker-2/user-data.gz.base64",
         "prod/broker-2/user-data.yaml",
         "prod/broker-3",
         "prod/broker-3/docker-compose.yml",
         "prod/broker-3/launch-template.json",
+        "prod/broker-3/user-data.gz.base64",
         "prod/broker-3/user-data.yaml",
         "prod/cluster.json",
         "prod/cluster.sh",
@@ -59,7 +63,7 @@ import Testing
     try #require(lines.count == 2)
     #expect(
       lines[0]
-        == "output/dev: 1 node; next: run ./output/dev/cluster.sh launch, or `cluster.sh prepare` and paste output/dev/broker-1/user-data.yaml; output/dev/README.md has the steps"
+        == "output/dev: 1 node; next: run ./output/dev/cluster.sh launch, or `cluster.sh prepare` and paste output/dev/broker-1/user-data.gz.base64; output/dev/README.md has the steps"
     )
     #expect(lines[1].hasPrefix("output/prod: 3 nodes"))
   }
@@ -107,12 +111,12 @@ import Testing
     #expect(outcome.status == 0)
     #expect(!scratch.exists("output"))
     _ = try scratch.run(["render", "prod"])
-    #expect(outcome.bytes == (try scratch.data("output/prod/broker-\(node)/user-data.yaml")))
+    #expect(outcome.bytes == (try scratch.data("output/prod/broker-\(node)/user-data.gz.base64")))
   }
 
   @Test func `--stdout needs no --node when there is one node`() throws {
     let scratch = try Scratch()
-    let outcome = try scratch.run(["render", "dev", "--stdout"])
+    let outcome = try scratch.run(["render", "quickstart", "--stdout"])
     #expect(outcome.status == 0)
     #expect(outcome.output.hasPrefix("#cloud-config\n"))
   }
@@ -153,13 +157,13 @@ import Testing
     decode: String
   ) throws {
     let scratch = try Scratch()
-    #expect(try scratch.run(["render", "prod", "--encoding", encoding]).status == 0)
-    let directory = "output/prod/broker-2"
+    #expect(try scratch.run(["render", "quickstart", "--encoding", encoding]).status == 0)
+    let directory = "output/quickstart/broker-1"
     let plain = try scratch.data("\(directory)/user-data.yaml")
     #expect(try scratch.shell("< \(directory)/user-data.\(fileExtension) \(decode)").bytes == plain)
-    let printed = try scratch.run(["render", "prod", "--stdout", "--node=2", "--encoding=\(encoding)"])
+    let printed = try scratch.run(["render", "quickstart", "--stdout", "--node=1", "--encoding=\(encoding)"])
     #expect(printed.bytes == (try scratch.data("\(directory)/user-data.\(fileExtension)")))
-    #expect(try scratch.read("output/prod/README.md").contains("`broker-2/user-data.\(fileExtension)`"))
+    #expect(try scratch.read("output/quickstart/README.md").contains("`broker-1/user-data.\(fileExtension)`"))
     if encoding.contains("base64") { #expect(!printed.output.contains("\n")) }
   }
 

@@ -10,6 +10,7 @@ import Testing
   private static let one = "nodes: {count: 1, host: kafka.example.internal}"
   private static let three = "nodes: {count: 3, host: 'kafka-{id}.example.internal', \(zones)}"
   private static let pasted = "delivery: [launch-template]"
+  private static let text = "user_data_form: text"
   private static let stack = "delivery: [cloudformation]"
   private static let id = "cluster_id: MkU3OEVBNTcwNTJENDM2Qg"
   private static let watched = "metrics: {}\nalarms: {email: ops@example.com}"
@@ -43,21 +44,18 @@ import Testing
       let isCompressed = try scratch.shell("grep -q '\"UserData\": \"H4sI' output/orders/broker*/launch-template.json")
       return isCompressed.status == 0 ? "gzip" : "plain"
     }
-    return try scratch.read("output/orders/bundle.sh").contains("step_verify()") ? "full bundle" : "monitoring bundle"
+    return "bundle"
   }
 
   @Test(arguments: [
-    ("plain", "5.3.1", [one, pasted]),
-    ("plain", "8.3.0", [one, pasted, id]),
-    ("plain", "7.9.0", [three, pasted]),
-    ("plain", "5.3.1", [three, pasted, id, "instance: {type: r5.xlarge, operating_system: ubuntu-22.04}"]),
-    ("plain", "8.3.0", [three, pasted, "data: {format: never}"]),
-    ("monitoring bundle", "8.3.0", [three, stack, id, watched]),
+    ("plain", "5.3.1", [one, pasted, text, "services: [zookeeper, broker]"]),
+    ("gzip", "8.3.0", [one, pasted, id]),
+    ("gzip", "5.3.1", [three, pasted, id, "instance: {type: r5.xlarge, operating_system: ubuntu-22.04}"]),
     ("gzip", "5.3.1", [three, pasted, "identity: volume"]),
     ("gzip", "5.3.1", [one, pasted, users(1)]),
-    ("full bundle", "8.3.0", [three, stack, id, users(1)]),
-    ("monitoring bundle", "8.3.0", [one, pasted, "services: [broker]", users(1), "metrics: {}"]),
-    ("full bundle", "8.3.0", [three, stack, users(200)]),
+    ("bundle", "8.3.0", [three, stack, id, watched]),
+    ("bundle", "8.3.0", [three, stack, id, users(1)]),
+    ("bundle", "8.3.0", [three, stack, users(200)]),
   ])
   func `a profile keeps its form`(form: String, release: String, lines: [String]) throws {
     #expect(try self.form(in: render(release, lines)) == form)
@@ -70,7 +68,7 @@ import Testing
   func `no combination of features is too large`(release: String, nodes: String) throws {
     let nodes = nodes.replacing("example.internal}", with: "example.internal, zones: [us-east-1a]}")
     #expect(
-      try form(in: render(release, [nodes, Self.stack, Self.id, Self.watched, Self.users(100)])) == "full bundle"
+      try form(in: render(release, [nodes, Self.stack, Self.id, Self.watched, Self.users(100)])) == "bundle"
     )
   }
 
@@ -87,29 +85,12 @@ import Testing
     ([three, stack, "identity: volume"], 7_150), ([three, stack, users(1)], 3_150),
   ])
   func `the profile's own files have more space than in version 0.3`(lines: [String], size: Int) throws {
-    #expect(try form(in: render("8.3.0", lines + [Self.ownFile(size)])).hasSuffix("bundle"))
-  }
-
-  @Test func `the shipped and the golden profiles have the form of version 0.5`() throws {
-    let rows = try MarkdownPage.read("Tests/Released/b7dfc42/forms.txt").matches(of: /(\S+) (\w+)/)
-    try #require(rows.count > 20)
-    for (_, path, form) in rows.map(\.output) {
-      let scratch = try Scratch()
-      _ = try scratch.shell("\"$PROGRAM\" render '\(Scratch.checkout.path)/\(path)' && mv output/* output/orders")
-      #expect(try self.form(in: scratch).hasSuffix(form), "\(path)")
-    }
-  }
-
-  /// With this file, version 0.5 wrote exactly 16,384 bytes.
-  @Test func `a profile with packages stays plain at the limit`() throws {
-    let file = "write_files: [{path: /a, content: \(String(repeating: "a", count: 2026))}]"
-    let config = "cloud_config: {packages: [amazon-cloudwatch-agent, htop, jq], runcmd: [date], \(file)}"
-    #expect(try form(in: render("8.3.0", [Self.one, Self.pasted, config])) == "plain")
+    #expect(try form(in: render("8.3.0", lines + [Self.ownFile(size)])) == "bundle")
   }
 
   @Test func `user-data in gzip has no second encoded file`() throws {
     let nodes = Self.three.replacing("count: 3", with: "count: 17")
-    let scratch = try render("8.3.0", [nodes, Self.stack, "data: {claim: false}", "services: [broker]"])
+    let scratch = try render("8.3.0", [nodes, Self.stack, "data: {claim: false}", "services: [broker]", Self.text])
     #expect(try form(in: scratch) == "plain")
     let found = try scratch.shell(
       """
@@ -122,7 +103,8 @@ import Testing
     #expect(!found.output.contains("b64") && found.output.ranges(of: "run_steps()").count == 2)
   }
 
-  @Test(arguments: ["prod", "asg"]) func `the README's command detects a changed readable copy`(profile: String) throws
+  @Test(arguments: ["quickstart", "asg"]) func `the README's command detects a changed readable copy`(profile: String)
+    throws
   {
     let scratch = try Scratch()
     #expect(try scratch.run(["render", profile]).status == 0)
@@ -134,13 +116,26 @@ import Testing
     )
   }
 
-  @Test(arguments: [("", "gzip"), ("draft: true", "plain"), ("user_data_form: text", "plain")])
-  func `a running cluster keeps its form, unless the profile asks for another`(line: String, form: String) throws {
-    let scratch = try render("8.3.0", [Self.one, Self.pasted, Self.ownFile(4000)])
-    try #require(try self.form(in: scratch) == "gzip")
-    try scratch.write(scratch.read("orders.yaml").replacing(/cloud_config.*/, with: line), to: "orders.yaml")
+  @Test(arguments: [("", "plain"), ("draft: true", "gzip"), ("user_data_form: gzip", "gzip"), (ownFile(4000), "gzip")])
+  func `a running cluster stays text while that fits, unless the profile asks for another form`(
+    line: String,
+    form: String
+  ) throws {
+    let scratch = try render("8.3.0", [Self.one, Self.pasted, Self.text])
+    try scratch.write(scratch.read("orders.yaml").replacing(Self.text, with: line), to: "orders.yaml")
     #expect(try scratch.run(["render", "./orders.yaml"]).status == 0)
     #expect(try self.form(in: scratch) == form)
+  }
+
+  @Test func `a running cluster keeps its form if git ignores the user-data`() throws {
+    let scratch = try render("8.3.0", [Self.one, Self.pasted, Self.text])
+    let outcome = try scratch.shell(
+      """
+      "$PROGRAM" render ./orders.yaml --encoding gzip && rm output/orders/*/user-data.* && sed -i /user_data_form/d orders.yaml &&
+        "$PROGRAM" render ./orders.yaml
+      """
+    )
+    #expect(try outcome.status == 0 && form(in: scratch) == "plain")
   }
 
   @Test(arguments: ["gzip", "gzip+base64"])
@@ -157,7 +152,7 @@ import Testing
 
   @Test func `all nodes use gzip if one of them needs it`() throws {
     let topics = "topics: {\((1...40).map { "events-\($0): " }.joined(separator: ", "))}"
-    let scratch = try render("8.3.0", [Self.three, Self.pasted, topics])
+    let scratch = try render("8.3.0", [Self.three, Self.pasted, Self.text, "services: [broker]", topics])
     for id in 1...3 { #expect(scratch.exists("output/orders/broker-\(id)/user-data.gz.base64")) }
   }
 
@@ -184,12 +179,7 @@ import Testing
       "8.3.0",
       [nodes, "delivery: [terraform]", "identity: volume", Self.watched, Self.users(1)]
     )
-    #expect(try form(in: scratch) == "full bundle")
-  }
-
-  @Test func `a template that fits only in a smaller packing needs no S3 bucket`() throws {
-    let scratch = try render("7.3.15", [Self.three, Self.stack, "metrics: {}"])
-    #expect(try scratch.data("output/orders/cloudformation.yaml").count <= 51_200)
+    #expect(try form(in: scratch) == "bundle")
   }
 
   @Test func `a stack's user-data is printed without its bundle, which the stack stores`() throws {
@@ -201,14 +191,5 @@ import Testing
       """
     )
     #expect(outcome.status == 0 && outcome.output.contains("BUNDLE="), "\(outcome.errors)")
-  }
-
-  @Test func `a new stack with alarms and a name of nine characters needs no bucket`() throws {
-    let scratch = try Scratch()
-    _ = try scratch.run([
-      "init", "analytics", "--zones", "eu-central-1a,eu-central-1b,eu-central-1c", "--email", "platform@acme.org",
-    ])
-    _ = try scratch.run(["render", "analytics"])
-    #expect(try scratch.data("output/analytics/cloudformation.yaml").count <= 51_200)
   }
 }

@@ -58,7 +58,7 @@ import Testing
     #expect(try scratch.run(["render", "prod", "--set", "nodes.count=1"]).status == 0)
     #expect(!scratch.exists("output/prod/broker-2"))
     #expect(try scratch.names("output/prod/broker-3") == ["notes.txt"])
-    #expect(try scratch.names("output/prod/broker-1").count == 3)
+    #expect(try scratch.names("output/prod/broker-1").count == 4)
   }
 
   @Test(arguments: ["", "touch mine.json"])
@@ -72,10 +72,10 @@ import Testing
 
   @Test func `a draft's user-data in the previous encoding is deleted`() throws {
     let scratch = try Scratch(keepsDrafts: true)
-    _ = try scratch.run(["render", "dev", "--encoding", "gzip"])
-    _ = try scratch.run(["render", "dev", "--encoding", "base64"])
+    _ = try scratch.run(["render", "quickstart", "--encoding", "gzip"])
+    _ = try scratch.run(["render", "quickstart", "--encoding", "base64"])
     #expect(
-      try scratch.names("output/dev/broker-1")
+      try scratch.names("output/quickstart/broker-1")
         == ["docker-compose.yml", "launch-template.json", "user-data.base64", "user-data.yaml"]
     )
   }

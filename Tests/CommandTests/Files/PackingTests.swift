@@ -10,17 +10,12 @@ import Testing
     let files: [String: String]
   }
 
-  private static let boundaries = ((try? MarkdownPage.read("Tests/Released/09d11dd/boundaries.txt")) ?? "")
-    .matches(of: /(\S+) text (\d+)/).map { (String($0.output.1), Int($0.output.2) ?? 0) }
   private static let fourCommands = ["mkfs.xfs -f", "/etc/fstab", "chown -R", "git checkout"]
   private static let mainSettings = [
     "DEVICE='/dev/sdf'", "MOUNT='/data'", "FSTAB_OPTIONS='defaults,noatime,nofail'", "OWNER='1",
     "REPOSITORY='https://github.com/confluentinc/", "COMMIT='", "DIRECTORY='cp-all-in-one",
   ]
   private static let zones = ["--zones", "us-east-1a,us-east-1b,us-east-1c"]
-  private static let crowded = [
-    "user_data_form=text", "cloud_config={final_message: \(String(repeating: "a", count: 1500))}",
-  ]
 
   /// Text that gzip can't shorten much.
   private static func noise(_ count: Int) -> String {
@@ -40,10 +35,6 @@ import Testing
     )
     let nodes = try JSONDecoder().decode([Node].self, from: found.bytes)
     #expect(!nodes.isEmpty && nodes.allSatisfy { $0.size <= 16_384 })
-    #expect(
-      outcome.errors.contains("has the compose file encoded")
-        != nodes[0].readable.contains("KAFKA_ADVERTISED_LISTENERS:")
-    )
     return nodes
   }
 
@@ -75,7 +66,10 @@ import Testing
       in: scratch
     )
     let parts =
-      ["core", "devices", "disk", "mount", "runner", "start", "stop", "room", "status", "blank", "election"]
+      [
+        "core", "devices", "disk", "mount", "runner", "start", "stop", "room", "status", "blank", "election",
+        "time-indexes",
+      ]
       + (hasZooKeeper ? ["blank-zookeeper", "ensemble"] : ["blank-kraft", "quorum"])
       + (isSecured ? ["keys", "renewal"] : [])
       + (topics > 0 ? ["topics"] : [])
@@ -87,43 +81,9 @@ import Testing
     }
   }
 
-  @Test(arguments: boundaries) func `text stays text, and gzip does not become text`(profile: String, padding: Int)
-    throws
-  {
-    let forms = try [padding, padding + 1].map {
-      try render(
-        profile.hasPrefix("profiles/") ? profile : "\(Scratch.checkout.path)/\(profile)",
-        ["cloud_config={write_files: [{path: /a, content: '\(Self.noise($0))'}]}"]
-      )[0].form
-    }
-    #expect(forms == ["text", "gzip"])
-  }
-
-  @Test(arguments: ["asg", "dev", "kraft-dev", "kraft-prod", "prod", "quickstart"])
-  func `a shipped profile shows its compose file, the four commands and their values`(name: String) throws {
-    for node in try render(name, in: Scratch(keepsDrafts: true)) {
-      #expect(node.form == (name == "asg" ? "gzip" : "text"))
-      #expect((Self.fourCommands + ["KAFKA_ADVERTISED_LISTENERS:"]).allSatisfy(node.readable.contains))
-      #expect(Self.mainSettings.filter { !node.readable.contains("\n    \($0)") } == [])
-    }
-  }
-
-  @Test func `support.sh completes node.env once, to what the gzip form writes`() throws {
-    let scratch = try Scratch()
-    let text = try render("prod", in: scratch)[0].files
-    let whole = try #require(try render("prod", ["user_data_form=gzip"])[0].files["/etc/kafka-node/node.env"])
-    let start = try #require(text["/etc/kafka-node/node.env"])
-    try scratch.write(start, to: "node.env")
-    try scratch.write(
-      try #require(text["/etc/kafka-node/support.sh"]).replacing("/etc/kafka-node/node.env", with: "node.env"),
-      to: "support.sh"
-    )
-    #expect(!start.contains("STEPS="))
-    #expect(try scratch.shell("bash support.sh && bash support.sh && cat node.env").output == whole)
-  }
-
   @Test(arguments: [
-    ("--delivery launch-template", "text"), ("--delivery cloudformation", "gzip"), ("--delivery terraform", "gzip"),
+    ("--delivery launch-template", "gzip"), ("--delivery launch-template --secure", "bundle"),
+    ("--delivery cloudformation", "gzip"), ("--delivery terraform", "gzip"),
     ("--delivery terraform --secure", "bundle"), ("--asg --hosted-zone Z0123456789ABCDEFGHIJ", "gzip"),
   ])
   func `a new profile keeps its form with a long name, twelve topics and a script`(options: String, form: String) throws
@@ -139,42 +99,6 @@ import Testing
     #expect(try render(name, [topics, "scripts=[site.sh]"], in: scratch)[0].form == form)
   }
 
-  @Test func `a new secured profile for pasting needs no bundle`() throws {
-    let scratch = try Scratch()
-    _ = try scratch.run(
-      ["init", "orders", "--secure", "--delivery", "launch-template", "--cluster-id", "MkU3OEVBNTcwNTJENDM2Qg"]
-        + Self.zones
-    )
-    #expect(try render("orders", in: scratch)[0].form == "gzip")
-  }
-
-  @Test func `the template of a new profile with alarms needs no S3 bucket`() throws {
-    let scratch = try Scratch()
-    _ = try scratch.run(["init", "orders", "--email", "ops@example.com"] + Self.zones)
-    #expect(try render("orders", in: scratch)[0].form == "gzip")
-    #expect(try scratch.data("output/orders/cloudformation.yaml").count <= 51_200)
-  }
-
-  @Test func `cluster.sh, the state and diff read an encoded compose file`() throws {
-    let scratch = try Scratch()
-    try #require(try !render("prod", Self.crowded, in: scratch)[0].readable.contains("KAFKA_BROKER_ID"))
-    let options = (Self.crowded + ["draft=false"]).map { "--set '\($0)'" }.joined(separator: " ")
-    let found = try scratch.shell(
-      """
-      . '\(Scratch.checkout.path)/Sources/Operate/Operations/Commands/Core/rendered.sh'
-      node=prod/broker-1
-      embedded_compose_file 1 < output/$node/user-data.yaml | cmp - output/$node/docker-compose.yml && echo decoded
-      hash=$(hash_user_data < output/$node/user-data.yaml)
-      "$PROGRAM" render prod \(options) --set user_data_form=gzip -o other > /dev/null
-      [ $hash = $(hash_user_data < other/$node/user-data.yaml) ] && echo same
-      "$PROGRAM" diff prod \(options) --set broker.num.partitions=7 | grep -oE 'H4sI|PARTITIONS: 7'
-      "$PROGRAM" render prod \(options) --set broker.num.partitions=7 > /dev/null
-      grep -c "^EARLIER_USER_DATA=.*$hash" output/prod/cluster.sh
-      """
-    )
-    #expect(found.output == "decoded\nsame\nPARTITIONS: 7\n1\n")
-  }
-
   @Test func `running nodes whose user-data lacked code get the advice about missing fixes`() throws {
     let found = try Scratch().shell(
       """
@@ -185,7 +109,7 @@ import Testing
     #expect(found.output == "0\n1\n0\n")
   }
 
-  @Test(arguments: [("0.7.0", true), ("0.8.0", false)])
+  @Test(arguments: [("0.13.0", true), ("0.14.0", false)])
   func `without the user-data files, the version that rendered them shows which fixes are missing`(
     version: String,
     isWarned: Bool
@@ -209,52 +133,66 @@ import Testing
 
   @Test func `a unit that the profile replaces is not installed over it`() throws {
     let path = "/etc/systemd/system/kafka-room.service"
-    let code = try render("kraft-dev", ["cloud_config={write_files: [{path: \(path), content: a}]}"])[0].code
+    let code = try render("quickstart", ["cloud_config={write_files: [{path: \(path), content: a}]}"])[0].code
     #expect(code.contains("/dev/stdin /etc/systemd/system/kafka-node.service") && !code.contains("/dev/stdin \(path)"))
   }
 
-  /// What the text of broker 1 shows, in the order of importance, the notes of `render`, and the free bytes.
-  private func shownParts(padding: Int) throws -> (parts: [Bool], notes: String, free: Int)? {
-    let scratch = try Scratch()
-    let outcome = try scratch.run([
-      "render", "prod", "--set", "user_data_form=text", "--set", "nodes.count=1",
-      "--set", "cloud_config={final_message: \(String(repeating: "a", count: padding))}",
-    ])
-    if scratch.exists("output/prod/broker-1/user-data.gz.base64") { return nil }
-    let text = try scratch.read("output/prod/broker-1/user-data.yaml")
-    #expect(text.utf8.count <= 16_384 && text.contains("\n# kafka-cloud-init: broker 1 of prod"))
-    let parts = [
-      "://kafka-1.example.internal:29092", "# Not for Auto Scaling", "KAFKA_BROKER_ID", "# Troubleshooting",
-    ]
-    return (parts.map(text.contains), outcome.errors, 16_384 - text.utf8.count)
-  }
-
-  @Test func `growing text gives up the least important part first, and a note names it`() throws {
-    let notes = [
-      "the advertised listeners", "the warning about Auto Scaling", "compose file encoded", "troubleshooting line",
-    ]
-    var (padding, seen) = (1, [[Bool]]())
-    while let (parts, said, free) = try shownParts(padding: padding) {
-      #expect(notes.map(said.contains) == parts.map { !$0 }, "\(padding): \(said)")
-      if seen.last != parts { seen.append(parts) }
-      padding += free + 1
+  @Test(arguments: ["asg", "dev", "kraft-dev", "kraft-prod", "prod", "quickstart"])
+  func `a shipped profile has space for a fix, and is readable`(name: String) throws {
+    for node in try render(name, in: Scratch(keepsDrafts: true)) {
+      #expect(node.size <= 16_384 - 1_000)
+      #expect(node.form == (name == "quickstart" ? "text" : "gzip"))
+      #expect((Self.fourCommands + ["KAFKA_ADVERTISED_LISTENERS:"]).allSatisfy(node.readable.contains))
+      #expect(Self.mainSettings.filter { !node.readable.contains("\n    \($0)") } == [])
+      if node.form == "gzip" {
+        #expect(node.readable.contains("\n    step_start() {\n      ") && !node.readable.contains("gz+b64"))
+      }
     }
-    #expect(
-      seen == [
-        [true, true, true, true], [true, true, true, false], [true, true, false, true], [true, true, false, false],
-        [true, false, false, false], [false, false, false, false],
-      ]
-    )
   }
 
-  @Test func `the header names the source of an address that is known only at boot`() throws {
-    let node = try render(
-      "quickstart",
-      ["user_data_form=text", "cloud_config={final_message: \(String(repeating: "a", count: 4300))}"]
-    )[0]
-    #expect(
-      node.readable.contains(/\n# Advertised listeners of broker 1: .*:\/\/<instance metadata local-ipv4>:9092/),
-      "\(node.readable.prefix(400))"
+  @Test(arguments: ["--dev", "--brokers 1 --secure", "--asg --email a@example.com --release 5.3.1", "--asg --secure"])
+  func `a new profile has space for a fix, and is indented`(options: String) throws {
+    let scratch = try Scratch()
+    _ = try scratch.run(
+      ["init", "payments-production", "--zones", "us-east-1a"] + options.components(separatedBy: " ")
     )
+    let node = try render("payments-production", in: scratch)[0]
+    #expect(node.size <= 16_384 - 1_000 && node.readable.contains("\n    step_start() {\n      "))
+  }
+
+  @Test func `growing user-data passes through every packing, and keeps its whole header`() throws {
+    var seen: [String] = []
+    for size in stride(from: 1, through: 15_001, by: 500) {
+      let file = "cloud_config={write_files: [{path: /a, content: '\(Self.noise(size))'}]}"
+      let form = "user_data_form=\(size == 1 ? "text" : "gzip")"
+      let node = try render("kraft-dev", ["services=[broker]", form, file])[0]
+      let header = node.readable.split(separator: "\n").prefix { $0.hasPrefix("#") }
+      #expect(
+        header[2].contains(node.form == "text" ? "paste this file, and do not select" : "paste user-data.gz.base64")
+      )
+      #expect(header[3].hasPrefix("# Not for Auto Scaling") && header.last?.hasPrefix("# Troubleshooting") == true)
+      let layout =
+        node.code.contains("# Implements") ? "commented" : node.code.contains("step_units") ? "compact" : "plain"
+      if seen.last != "\(node.form) \(layout)" { seen.append("\(node.form) \(layout)") }
+    }
+    #expect(seen == ["text compact", "gzip commented", "gzip plain", "gzip compact", "bundle plain", "bundle compact"])
+  }
+
+  /// With one more character, version 0.13 rejected the profile.
+  @Test(arguments: [("", 16_039), ("security: {}", 14_985)])
+  func `a stored profile that fills the last packing still renders`(line: String, size: Int) throws {
+    let scratch = try Scratch()
+    try scratch.write(
+      """
+      cluster: shop
+      release: 8.3.0
+      nodes: {count: 1, host: 'kafka-{id}.shop.internal'}
+      delivery: [launch-template]
+      cloud_config: {write_files: [{path: /a, content: '\(Self.noise(size))'}]}
+      \(line)
+      """,
+      to: "shop.yaml"
+    )
+    #expect(try render("./shop.yaml", in: scratch)[0].form == "bundle")
   }
 }

@@ -13,7 +13,7 @@ import Testing
 
     """
 
-  private static let emptyReplacement = "the new one starts with an empty data volume"
+  private static let emptyReplacement = "the new one does not get its data volume"
 
   init() throws {
     scratch = try Scratch()
@@ -144,7 +144,7 @@ import Testing
     let step = try scratch.read("output/prod/index.html").components(separatedBy: "<strong>Step").first {
       $0.contains(": Paste.")
     }
-    #expect(step?.contains("Copy broker-1/user-data.yaml") == true)
+    #expect(step?.contains("Copy broker-1/user-data.gz.base64") == true)
   }
 
   @Test(arguments: [("nodes.zones=[us-east-1a]", false), ("services=[broker, rest-proxy]", true)])

@@ -16,7 +16,7 @@ import Testing
     try scratch.write("extends: base/base.yaml\n", to: "shop.yaml")
     let outcome = try scratch.shell(
       """
-      "$PROGRAM" render shop.yaml --stdout 2> /dev/null | /usr/bin/python3 -c '
+      "$PROGRAM" render shop.yaml --stdout --encoding plain 2> /dev/null | /usr/bin/python3 -c '
       import os, sys, yaml
       for file in yaml.safe_load(sys.stdin)["write_files"]:
           if "scripts/" in file["path"]:

@@ -40,7 +40,7 @@ import Testing
   }
 
   @Test func `a cluster that outgrows its form is told to name its containers`() throws {
-    let scratch: Scratch = try scratch(adding: 3_000, compressible: false)
+    let scratch: Scratch = try scratch(adding: 7_000, compressible: false)
     try scratch.write("services: {broker: {image: 'confluentinc/cp-kafka:5.3.1'}, web: {image: 'a/b:1'}}", to: "c.yaml")
     #expect(try scratch.run(["render", "prod"]).status == 0)
     let errors: String = try scratch.run(["check", "./large.yaml", "--upstream", "c.yaml"]).errors

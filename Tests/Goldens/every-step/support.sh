@@ -101,7 +101,7 @@ is_volume_mounted() {
 # After an I/O error, XFS stays mounted but rejects every operation.
 check_file_system() {
   if findmnt "$MOUNT" > /dev/null && ! ls "$MOUNT" > /dev/null; then
-    fail "the file system at $MOUNT has failed. Reboot."
+    fail "the file system at $MOUNT has failed. Reboot the instance."
   fi
 }
 
@@ -109,7 +109,7 @@ check_file_system() {
 # the directory contains files. Stock AMIs have no /data (Amazon Linux 2023 user guide, "Filesystem Layout"; file-hierarchy(7)).
 lock_mount_point() {
   mkdir -p "$MOUNT"
-  [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them."
+  [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them elsewhere."
   chattr +i "$MOUNT" || true
 }
 
@@ -138,12 +138,6 @@ boot_until_done() {
     sleep $delay
     delay=$((delay < 480 ? delay * 2 : delay))
   done
-}
-
-# Fails, and makes the runner wait twice as long as before, up to 8 minutes. A registry counts failed pulls towards its rate limit.
-back_off() {
-  touch $RUN/back-off
-  return 1
 }
 
 # Implements `kafka-node boot`: takes over from the service for one attempt.
@@ -231,6 +225,11 @@ has_word() {
   [[ " $1 " = *" $2 "* ]]
 }
 
+# A command is a program or a function. A node has only the functions that its cluster needs.
+has_command() {
+  type "$@" &> /dev/null
+}
+
 # retry SECONDS COMMAND...: repeats the command until it succeeds. `set -e` does not apply within it.
 retry() {
   local deadline=$((SECONDS + $1))
@@ -240,14 +239,15 @@ retry() {
   done
 }
 
+# Fails, and makes the runner wait twice as long as before, up to 8 minutes. A registry counts failed pulls towards its rate limit.
+back_off() {
+  touch $RUN/back-off
+  return 1
+}
+
 # connect HOST:PORT SCRIPT [PREFIX...]: runs the script with a TCP connection as descriptor 3.
 connect() {
   "${@:3}" timeout 15 bash -c "exec 3<> /dev/tcp/${1/://} && $2" 2> /dev/null
-}
-
-# A command is a program or a function. A node has only the functions that its cluster needs.
-has_command() {
-  type "$@" &> /dev/null
 }
 
 main() {
@@ -276,13 +276,6 @@ call_step() {
   fi
   echo "kafka-node: $1"
   "step_$1" "${@:2}"
-}
-
-# Implements `kafka-node stop`. The unit is inactive if an operator has started the containers by hand.
-stop_node() {
-  systemctl stop kafka-node
-  stop_containers
-  echo "Stopped until a reboot, or sudo kafka-node boot"
 }
 
 # Implements kafka-room.service. Three seconds is less than a crashed broker needs to start again. Each check is a new process,
@@ -345,7 +338,7 @@ is_docker_active() {
 
 # Without this check, Docker commands would hang while the data volume is missing.
 require_docker() {
-  is_docker_active || fail "Docker is not running."
+  is_docker_active || fail "Docker is not running. For the cause, run: journalctl -u docker"
 }
 
 # Prints the statistics of this node's server, which it has only as part of a quorum. `srvr` is the one command that every release
@@ -429,6 +422,13 @@ write_immutable() {
   chattr +i "$@" || true
 }
 
+# Implements `kafka-node stop`. The unit is inactive if an operator has started the containers by hand.
+stop_node() {
+  systemctl stop kafka-node
+  stop_containers
+  echo "Stopped until a reboot, or sudo kafka-node boot"
+}
+
 # Runs when kafka-room.service stops. That unit is always active, however Kafka was started. EC2 gives an instance about three
 # minutes to shut down (awslabs/amazon-eks-ami#2390), of which the broker gets two. The rest is for the other containers.
 stop_at_shutdown() {
@@ -442,6 +442,8 @@ stop_at_shutdown() {
 
 # Runs when kafka-node.service stops.
 stop_containers() {
+  # The broker may have stopped even if another container fails to.
+  trap flush_volume EXIT
   rm -f $RUN/full $RUN/stopped
   is_docker_active || stop_broker_process "Docker is not running."
   compose stop
@@ -454,12 +456,19 @@ stop_containers() {
 stop_broker_process() {
   local pid
   for pid in $(pgrep java); do
-    if [ "/proc/$pid/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]; then
+    if has_kafka_data "/proc/$pid"; then
       log "stopping broker: $1"
       kill "$pid"
       timeout 120 tail --pid="$pid" -f /dev/null
     fi
   done
+}
+
+# Kafka leaves the ends of its indexes in the page cache when it stops.
+flush_volume() {
+  if mountpoint -q "$MOUNT"; then
+    sync -f "$MOUNT"
+  fi
 }
 
 # Runs before Docker starts. After a power loss, Docker restarts the containers before any boot step has run.
@@ -470,16 +479,74 @@ check_volume() {
   pgrep containerd-shim || find_by_uuid
   if is_volume_mounted; then
     has_free_space || fail "$FULL_MESSAGE"
+    repair_time_indexes
     lock_if_blank
   fi
 }
 
-# Prints a value from the instance metadata service. IMDSv2 requires a token.
+# When Kafka stops or rolls a segment, it appends an entry to the segment's time index, and does not flush it (KAFKA-20979). After a
+# power loss or in a snapshot, that entry reads as zeros, so retention dates the segment to 1970 and deletes it. Kafka rebuilds both
+# indexes of a segment whose offset index is missing (LogLoader). A controller's log needs no repair: retention ignores its timestamps.
+repair_time_indexes() {
+  local segments
+  if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
+    return
+  fi
+  segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data."
+  # Check again, because Docker or an operator may have started the broker meanwhile.
+  if [ -z "$segments" ] || is_kafka_data_in_use; then
+    return
+  fi
+  log "$(wc -l <<< "$segments") time indexes end in zeros, such as ${segments%%$'\n'*}.timeindex." \
+    "Deleting the indexes of those segments, which Kafka will rebuild from the records."
+  # The time indexes go last, so that an interrupted repair finds them again.
+  xargs -d '\n' printf '%s.index\0' <<< "$segments" | xargs -0 rm -f
+  xargs -d '\n' printf '%s.timeindex\0' <<< "$segments" | xargs -0 rm -f
+}
+
+# Prints each segment whose last index entry has lost its timestamp, without a file extension. An entry has 8 bytes of timestamp and
+# 4 of offset. It can span two pages, so the second half of the timestamp can be lost alone.
+list_damaged_segments() {
+  local files
+  files=$(find "$MOUNT/kafka-data" -name '*.timeindex' -size +11c) || return
+  [ "$files" ] || return 0
+  # Fill the page cache in parallel first, because each read from EBS takes about a millisecond.
+  xargs -d '\n' -n 100 -P 16 tail -qc 12 <<< "$files" > /dev/null || return
+  xargs -d '\n' tail -qc 12 <<< "$files" | od -An -v -tx4 -w12 | paste - <(echo "$files") |
+    sed -En 's/^ \w{8} 0{8} \w{8}\t(.*)\.timeindex$/\1/p'
+}
+
+# The indexes of a running broker end in zeros too. Containers outlive Docker's daemon, so ask Linux.
+is_kafka_data_in_use() {
+  local process
+  for process in /proc/[0-9]*; do
+    if has_kafka_data "$process"; then
+      return
+    fi
+  done
+  return 1
+}
+
+# has_kafka_data /proc/PID: true if the process is in a container that has the broker's data directory.
+has_kafka_data() {
+  [ "$1/root/var/lib/kafka/data" -ef "$MOUNT/kafka-data" ]
+}
+
+# A broker creates this file before it first registers. A controller does not create it.
+has_data() {
+  [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
+}
+
+# Prints a value from the instance metadata service.
 instance_metadata() {
+  query_metadata "$1" || fail "the instance metadata service did not return $1."
+}
+
+# Returns 22, curl's status for an HTTP error, if the service has no such value. IMDSv2 requires a token.
+query_metadata() {
   local url=http://169.254.169.254/latest token
-  token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token)
-  curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1" ||
-    fail "the instance metadata service did not return $1."
+  token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token) || return 1
+  curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1"
 }
 
 # Sets up the AWS CLI, which uses the instance role.
@@ -765,11 +832,6 @@ change_dns_record() {
 # leader, and the other replicas truncate their logs to match its log (KIP-966). These functions hold back a broker whose volume is
 # blank, or is a copy from a snapshot.
 
-# A broker creates this file before it first registers. A controller does not create it.
-has_data() {
-  [ -e "$MOUNT/kafka-data/recovery-point-offset-checkpoint" ]
-}
-
 # Prints the id of the mounted volume, or nothing on a Xen instance.
 volume_id() {
   volume_serial "$(findmnt -no SOURCE "$MOUNT")" || true
@@ -777,7 +839,23 @@ volume_id() {
 
 # False for a copy, whose .volume-id names another volume. If either id is unknown, the volume counts as the original.
 has_own_data() {
-  has_data && ! grep -qsv "$(volume_id)" "$MOUNT/.volume-id"
+  local recorded mounted
+  has_data || return
+  recorded=$(cat "$MOUNT/.volume-id" 2> /dev/null) || true
+  mounted=$(volume_id)
+  [[ -z $recorded || -z $mounted || $recorded = "$mounted" ]]
+}
+
+# Replaces the file in one rename, so that no snapshot has an empty one. An unknown id replaces nothing.
+record_volume_id() {
+  local mounted file=$MOUNT/.volume-id
+  mounted=$(volume_id)
+  if [ "$mounted" ] && ! grep -qsxF "$mounted" "$file"; then
+    echo "$mounted" > "$file.new"
+    sync "$file.new"
+    mv "$file.new" "$file"
+    sync -d "$MOUNT"
+  fi
 }
 
 # Kafka can't create its lock file in an immutable directory. This also runs before Docker restarts a previous volume's broker.
@@ -801,20 +879,20 @@ wait_if_blank() {
     done
     wait_for_cluster
   fi
-  volume_id > "$MOUNT/.volume-id"
-  sync "$MOUNT/.volume-id"
+  record_volume_id
   chattr -i "$MOUNT/kafka-data"
 }
 
 # The functions that this calls share its variables: the `brokers` that respond, their `partitions`, and the `others` at risk.
 wait_for_cluster() {
   local brokers='' partitions='' others=''
-  if ! retry 60 find_cluster && ! find_brokers; then
-    # If no other broker even listens, a copy is taken for a restore of the whole cluster.
-    if ! has_data || is_peer_listening; then
-      fail_as_waiting
-    fi
-  elif [ "$brokers" ]; then
+  if has_data; then
+    # Only other brokers can show that a copy is harmless. Its own metadata may be older than every topic.
+    { is_peer_listening && find_brokers; } || fail_as_lone_copy
+  else
+    retry 60 find_cluster || find_brokers || fail_as_waiting
+  fi
+  if [ "$brokers" ]; then
     # Check twice, because a new controller sends the brokers their list before the partitions (onControllerFailover in Kafka).
     retry 30 check_partitions || fail_as_blank
     sleep 3
@@ -838,6 +916,7 @@ find_brokers() {
 
 # list_unreachable HOST:PORT,...
 list_unreachable() {
+  local name
   for name in ${1//,/ }; do
     connect "$name" true || echo "$name"
   done | paste -sd ,
@@ -861,6 +940,7 @@ check_partitions() {
 
 # list_other_replicas SED_SCRIPT BROKERS: prints the brokers with a replica of the selected partitions, except BROKERS and this one.
 list_other_replicas() {
+  local name
   for name in $(sed -En "$1" <<< "$partitions" | grep -oP '\tReplicas: \K\S+' | tr , '\n' | sort -u); do
     has_word "$BROKER_ID $2" "$name" || echo "$name"
   done | xargs
@@ -871,7 +951,14 @@ list_awaited() {
   list_other_replicas "/$NO_LEADER/p" "${LOST-} $brokers"
 }
 
+# cluster.sh searches the message for "has a copy".
+fail_as_lone_copy() {
+  fail "this broker has a copy of its volume, and no other broker responds. Start the other brokers." \
+    "Only if you are restoring all of them from one backup, run: sudo rm $MOUNT/.volume-id"
+}
+
 fail_as_waiting() {
+  local down
   down=$(list_unreachable "${PEER_VOTERS-}")
   fail "waiting for ${down:-${PEERS%% *}}. Check its instance, DNS record and port."
 }
@@ -885,13 +972,14 @@ fail_as_blank() {
     state='a copy of its volume'
   fi
   if find_brokers && [[ ! -v LOST && $partitions =~ $NO_LEADER && -z $(list_awaited) ]]; then
-    advice='Attach its own volume instead. If it is lost: sudo kafka-node elect-leaders'
+    advice='Attach its own volume instead. If it is lost, give up the records that only it had: sudo kafka-node elect-leaders'
   fi
   fail "this broker has $state, and would erase the replicas on broker $others. $advice"
 }
 
 # elect-leaders [BROKER...]: gives up the records that only this broker and the named ones had, and starts this broker.
 step_elect-leaders() {
+  local brokers partitions down
   export LOST=$*
   if [[ $LOST = *[!0-9\ ]* ]] || has_word "$LOST" "$BROKER_ID"; then
     fail "name only other brokers, by id."
@@ -908,11 +996,13 @@ step_elect-leaders() {
 
 # Kafka 2.3 has no kafka-leader-election (KIP-460), but enabling this setting triggers an election (DynamicLogConfig in Kafka).
 elect_unclean() (
+  local alter='run_tool kafka-configs --entity-type brokers --entity-default --alter'
   # A running broker ignores the deletion (KAFKA-9625), and setting it to false would drop the topics' own settings (KAFKA-9254).
   # No trap runs after SIGKILL or a power loss, so warn first.
-  log "unclean elections stay on until you restart each broker. If this fails, run this again."
-  alter='run_tool kafka-configs --entity-type brokers --entity-default --alter'
-  trap '$alter --delete-config unclean.leader.election.enable' EXIT
+  log "unclean elections stay on until you restart each broker. If this command fails or is interrupted, run it again," \
+    "so that it deletes the cluster-wide setting."
+  # shellcheck disable=SC2064  # the variable is gone when the trap runs
+  trap "$alter --delete-config unclean.leader.election.enable" EXIT
   $alter --add-config unclean.leader.election.enable=true
   sleep 5
 )
@@ -1007,7 +1097,7 @@ start_companion() {
 require_kafka() {
   local name
   for name in $BROKER_SERVICES; do
-    is_running "$name" || fail "$name is not running."
+    is_running "$name" || fail "$name is not running. To start it, run: sudo kafka-node boot"
   done
 }
 
@@ -1070,7 +1160,7 @@ step_extra-packages() {
 
 # $RUN/full and $RUN/stalled exist while the data volume is in that state. $RUN/stopped lists the containers to start once it works.
 FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
-STALL_MESSAGE="$MOUNT is stalled."
+STALL_MESSAGE="$MOUNT is stalled. Check the status of its EBS volume."
 
 # Stops Kafka while the volume is stalled, because the broker would keep leading its partitions. Also stops it before the volume
 # is full: Docker would restart it there, and Kafka 4 empties a segment if a write fails during recovery (LogLoader.recoverLog).
@@ -1113,6 +1203,10 @@ write_to_volume() {
   touch "$MOUNT"
   # Without -d, the Rust coreutils of Ubuntu 26.04 flush all file systems (sync.rs in github.com/uutils/coreutils).
   sync -d "$MOUNT"
+  # On a full volume, an earlier check has stopped the broker.
+  if [ -e $RUN/full ]; then
+    flush_volume
+  fi
 }
 
 # measure FIELD PATH: prints a column of df as a number, in percent or MiB.
@@ -1149,7 +1243,7 @@ restart_stopped() {
   local name
   for name in $BROKER_SERVICES; do
     if grep -qsx "$name" $RUN/stopped; then
-      log "starting $name"
+      log "starting $name: $MOUNT works again."
       docker restart "$name"
       sed -i "/$name/d" $RUN/stopped
     fi
@@ -1230,7 +1324,7 @@ find_problems() {
   check_usage "$MOUNT"
   require_docker
   check_host_name
-  names=$(compose config --services 2> /dev/null) || echo "services are unknown"
+  names=$(compose config --services 2> /dev/null) || echo "services are unknown, because Compose rejects $COMPOSE_FILE."
   # Only a service from the user's compose file can have other containers than one of its own name.
   names=$(list_containers $names)
   for name in $names; do
@@ -1254,7 +1348,7 @@ check_kafka() {
   fi
   check_ensemble
   echo "$2" | sed -En 's/.*\(id: ([0-9]*) .*-> ERROR.*/broker \1 is registered, but does not respond/p'
-  topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown"
+  topics --describe 2> /dev/null | count_under_replicated || echo "partitions are unknown, because kafka-topics failed"
 }
 
 check_usage() {

@@ -5,6 +5,21 @@ Metadata:
     config:
       ignore_checks:
       - W3010
+  Nodes:
+    About: 'For reference only. The launch templates hold the user-data as gzip, because EC2 limits it to 16,384 bytes. The full text is in broker-1/user-data.yaml. To read the deployed copy: aws ec2 describe-launch-template-versions --region ap-northeast-2 --launch-template-name plain-broker-1 --versions "\$Latest" --query "LaunchTemplateVersions[].LaunchTemplateData.UserData" --output text | base64 --decode | gunzip'
+    Steps:
+      packages: (its comment)
+      claim: (its comment)
+      disk: (its comment)
+      mount: (its comment)
+      directories: (its comment)
+      start: (its comment)
+      verify: (its comment)
+      signal: (its comment)
+      lifecycle-hook: (its comment)
+      checkout: (its comment)
+    ComposeFileOfBroker1: |
+      (broker-1/docker-compose.yml)
 Parameters:
   SubnetApNortheast2a:
     Type: AWS::EC2::Subnet::Id
@@ -106,9 +121,7 @@ Resources:
           - {Key: kafka-volumes, Value: {'Fn::If': [MakesBroker1Volume, {Ref: Broker1Volume}, {Ref: Broker1VolumeId}]}}
           - {Key: kafka-stack, Value: {'Fn::Sub': '${AWS::StackName} Broker1Group'}}
         - {ResourceType: volume, Tags: [{Key: Name, Value: kafka.example.com root}, {Key: kafka-cluster, Value: plain}]}
-        UserData:
-          Fn::Base64: |
-            (broker-1/user-data.yaml)
+        UserData: (broker-1/user-data.gz.base64)
   Broker1Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     Properties:

@@ -10,9 +10,6 @@ package struct NodeEnvironment: Sendable {
   private static let path: String = "/etc/kafka-node/node.env"
   private static let brokerPath: String = "/etc/kafka-node/broker.env"
 
-  /// Public values that all nodes share and that don't compress, which the last packing moves to the bundle.
-  private static let digestNames: Set<String> = ["COMPOSE_IMAGE", "COMMIT"]
-
   /// The variables in node.env.
   private var common: [Variable]
   /// With `identity: volume`, the variables that differ between the brokers.
@@ -42,13 +39,14 @@ package struct NodeEnvironment: Sendable {
     common = shared + provisional.filter { variable in !shared.contains { $0.name == variable.name } }
   }
 
-  /// The assignments that the bundle has in place of node.env.
+  /// What the bundle sets in place of node.env.
   static func bundledText(for node: RenderedNode, in cluster: Cluster) -> String {
     text(of: variables(for: node, in: cluster).filter { isBundled($0, in: cluster) })
   }
 
+  /// The last packing also moves Compose's image, whose digest is public, is the same on all nodes, and doesn't compress.
   private static func isBundled(_ variable: Variable, in cluster: Cluster) -> Bool {
-    cluster.bundle == .supportAndMainSteps && digestNames.contains(variable.name)
+    cluster.bundle == .supportAndMainSteps && variable.name == "COMPOSE_IMAGE"
   }
 
   /// The settings with the name of the bundle, if there is one.

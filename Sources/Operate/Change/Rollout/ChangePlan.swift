@@ -44,7 +44,7 @@ package struct ChangePlan: Sendable {
       case .service(let name), .userData(let name): "`\(name)`"
       case .file(let name), .launchTemplate(let name): name
       case .zone: "the zone"
-      case .flush: "the flush of each write (`\(FlushSetting.property)`)"
+      case .flush: "`\(FlushSetting.property)` (a flush of each write)"
       case .variables(let names, let file): "\(file) (\(formattedList(names)))"
       }
     }

@@ -20,9 +20,6 @@ package struct NodeChange: Hashable, Sendable {
   package var parts: [ChangePlan.Part] { chosen.isEmpty ? waiting : chosen }
   private var chosen: [ChangePlan.Part] = []
   private var waiting: [ChangePlan.Part] = []
-  /// Whether the node's containers predate the restrictions of kafka-cloud-init 0.3, and keep running without them.
-  var lacksRestrictions: Bool { addsRestrictions && action != .replacement }
-  private let addsRestrictions: Bool
   /// Whether the change undoes an earlier one, so that a restart is not enough for an instance that was launched in between.
   private(set) var outdatesRecentInstance: Bool = false
   /// Whether the node keeps running without a `NodeFix`.
@@ -30,8 +27,6 @@ package struct NodeChange: Hashable, Sendable {
 
   /// Compares a node's previous and new compose files.
   package init(composeFile: (old: YAMLNode, new: YAMLNode)) {
-    addsRestrictions =
-      LegacyComposeFile.isRestricted(composeFile.new) && !LegacyComposeFile.isRestricted(composeFile.old)
     addComposeFile(from: composeFile.old, to: composeFile.new)
   }
 
@@ -72,10 +67,17 @@ package struct NodeChange: Hashable, Sendable {
 
   mutating func addNewZone() { add(.replacement, .zone) }
 
-  /// A restart would bring the flush without `NodeFix.indexRepair`.
-  mutating func addFlushWithRepair() {
-    action = .replacement
-    chosen.append(.flush)
+  /// Requires a new instance for a compose file that adds the flush, which a restart would bring without `NodeFix.indexRepair`.
+  mutating func addFlush(composeFile: (old: YAMLNode, new: YAMLNode)) {
+    let others: [ChangePlan.Part] = NodeChange(composeFile: (composeFile.old, Self.withoutFlush(composeFile.new)))
+      .chosen
+    chosen.removeAll { if case .service = $0 { !others.contains($0) } else { false } }
+    add(.replacement, .flush)
+  }
+
+  private static func withoutFlush(_ node: YAMLNode) -> YAMLNode {
+    guard let entries: [Mapping.Entry] = node.mapping?.entries else { return node }
+    return .mapping(entries.filter { $0.key != FlushSetting.variable }.map { ($0.key, withoutFlush($0.value)) })
   }
 
   var needsNewComposeFile: Bool {

@@ -103,7 +103,7 @@ package struct Rollout: Sendable {
         // `roll` itself finds the nodes that lack the repair, so this changes no accepted hash.
         let addsFlush: Bool =
           !oldNode.flushesEachWrite && NodeSnapshot(id: node.id, composeFile: newFile)?.flushesEachWrite == true
-        if addsFlush && mayLackIndexRepair && !order.isStagePending { change.addFlushWithRepair() }
+        if addsFlush && mayLackIndexRepair && !order.isStagePending { change.addFlush(composeFile: (oldFile, newFile)) }
         changes[node.id] = change
       }
       for (key, value) in hashes.entries { entry[key] = value }
@@ -112,7 +112,6 @@ package struct Rollout: Sendable {
     }
     guard let state else { return }
     report(fixes, of: cluster, in: state.directory, into: &diagnostics)
-    reportSecurityFixes(in: state.directory, into: &diagnostics)
     reportBootFixes(NodeFix.bootFixes(of: cluster).filter(isMissing), in: state.directory, into: &diagnostics)
   }
 
@@ -154,19 +153,6 @@ package struct Rollout: Sendable {
         + fixes.map(\.risk).joined(separator: "; "),
       at: nil,
       help: "\(remedy). `\(script) status` lists the instances that still lack a fix"
-    )
-  }
-
-  /// Reports the security fixes that `roll` doesn't bring to running nodes, because they would need a restart or a new instance.
-  private func reportSecurityFixes(in directory: String, into diagnostics: inout DiagnosticCollector) {
-    let brokers = changes.filter(\.value.lacksRestrictions).keys.sorted()
-    if brokers.isEmpty { return }
-    diagnostics.note(
-      .securityFixPending,
-      "\(directory), \(ChangePlan.Group.name(of: brokers)): `roll` does not apply the security fixes since version 0.2, such as "
-        + "containers without privileges and a read-only Kafka UI",
-      at: nil,
-      help: "to get them, run `\(ChangePlan.script(in: directory)) launch`, then `replace ID` for one broker at a time"
     )
   }
 }

@@ -16,11 +16,6 @@ package enum LegacyComposeFile {
     return Carryover.LegacyComposeSettings(networks: file.mapping?["networks"])
   }
 
-  /// Whether a compose file drops the privileges of any container, as every version since 0.3 does.
-  package static func isRestricted(_ file: YAMLNode) -> Bool {
-    (file.mapping?["services"]?.mapping?.entries ?? []).contains { $0.value.mapping?["security_opt"] != nil }
-  }
-
   /// Removes the settings that should not count as a change when two compose files are compared.
   ///
   /// These are settings that a profile can't control, and settings that differ only between versions of this program.

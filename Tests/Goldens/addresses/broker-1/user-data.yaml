@@ -1,32 +1,32 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of addresses, k1.example, launch a1da488a
-# Troubleshooting: sudo kafka-node status
+# In the EC2 console, paste user-data.gz.base64, the gzip form of this file in the same directory, and select "User data has already been base64 encoded".
 # Requires an existing data volume with the tags kafka-cluster=addresses kafka-broker-id=1
 # Requires the IAM role of instance profile kafka-addresses-broker-1.
-# Paste the gzip file instead.
+# Troubleshooting: sudo kafka-node status
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
     (broker-1/docker-compose.yml)
 - path: /etc/kafka-node/node.env
   content: |
-    DEVICE='/dev/sdf'
-    VOLUME_UUID='b89d6a70-3823-610c-d4a0-62798c097161'
-    MOUNT='/data'
-    FSTAB_OPTIONS='defaults,noatime,nofail'
-    OWNER='0:0'
-    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
-    COMMIT='b627db04ab1e8f5a970cfa938e31514c1c0fafcd'
-    DIRECTORY='cp-all-in-one-community'
     CLUSTER='addresses'
     BROKER_ID='1'
     BOOTSTRAP='localhost:29092'
     STEPS='packages hosts claim disk mount directories start verify signal lifecycle-hook checkout'
     OPTIONAL_STEPS='signal checkout'
+    DEVICE='/dev/sdf'
+    VOLUME_UUID='b89d6a70-3823-610c-d4a0-62798c097161'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='0:0'
     DATA_DIRECTORIES='zk-data zk-txn-logs kafka-data'
     COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
     COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
     BROKER_SERVICES='zookeeper broker'
+    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
+    COMMIT='b627db04ab1e8f5a970cfa938e31514c1c0fafcd'
+    DIRECTORY='cp-all-in-one-community'
     NAME='k1.example'
     GROUP='addresses-broker-1'
     HOSTS='10.0.2.10 k2.example # kafka-node'

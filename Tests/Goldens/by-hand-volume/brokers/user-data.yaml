@@ -1,9 +1,9 @@
 #cloud-config
 # kafka-cloud-init: any of the 2 brokers of by-hand-volume; a tag on its data volume sets the broker id, launch bcc7a4fa
-# Troubleshooting: sudo kafka-node status
+# In the EC2 console, paste user-data.gz.base64, the gzip form of this file in the same directory, and select "User data has already been base64 encoded".
 # Requires an existing data volume with the tags kafka-cluster=by-hand-volume kafka-broker-id=ID
 # Requires the IAM role of instance profile kafka-by-hand-volume.
-# Paste the gzip file instead.
+# Troubleshooting: sudo kafka-node status
 write_files:
 - path: /etc/kafka-node/broker-11.yml
   content: |
@@ -13,21 +13,21 @@ write_files:
     (broker-12/docker-compose.yml)
 - path: /etc/kafka-node/node.env
   content: |
+    CLUSTER='by-hand-volume'
+    BOOTSTRAP='localhost:29092'
+    OPTIONAL_STEPS='checkout'
     DEVICE='/dev/sdf'
     MOUNT='/data'
     FSTAB_OPTIONS='defaults,noatime,nofail'
     OWNER='1000:1000'
-    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
-    COMMIT='e511f47329fd2632e7ff422a67a6f0af88fee855'
-    DIRECTORY='cp-all-in-one-community'
-    CLUSTER='by-hand-volume'
-    BOOTSTRAP='localhost:29092'
-    OPTIONAL_STEPS='checkout'
     DATA_DIRECTORIES='kafka-data'
     COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
     COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
     BROKER_SERVICES='broker'
     SCHEMAS='_schemas --replication-factor 2'
+    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
+    COMMIT='e511f47329fd2632e7ff422a67a6f0af88fee855'
+    DIRECTORY='cp-all-in-one-community'
     QUORUM='1'
     BROKER_ID=''
     STEPS='packages claim disk mount directories secrets start verify schemas services checkout'

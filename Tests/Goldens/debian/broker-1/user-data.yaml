@@ -1,34 +1,34 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of debian, kafka-1.example, launch 587a26eb
-# Troubleshooting: sudo kafka-node status
+# In the EC2 console, paste user-data.gz.base64, the gzip form of this file in the same directory, and select "User data has already been base64 encoded".
 # Requires an existing data volume with the tags kafka-cluster=debian kafka-broker-id=1
 # Requires the IAM role of instance profile kafka-debian-broker-1.
-# Paste the gzip file instead.
+# Troubleshooting: sudo kafka-node status
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
     (broker-1/docker-compose.yml)
 - path: /etc/kafka-node/node.env
   content: |
-    DEVICE='/dev/sdf'
-    VOLUME_UUID='728410c7-bb8a-657d-766e-feb1a79295c4'
-    MOUNT='/data'
-    FSTAB_OPTIONS='defaults,noatime,nofail'
-    OWNER='0:0'
-    REPOSITORY='https://github.com/confluentinc/examples'
-    COMMIT='22c78d174b0974e79910890866965fffd55caa52'
-    DIRECTORY='cp-all-in-one'
     CLUSTER='debian'
     BROKER_ID='1'
     BOOTSTRAP='localhost:29092'
     PRODUCER_OPTION='--broker-list'
     STEPS='packages claim disk mount directories secrets start verify signal services lifecycle-hook kafka-manager checkout'
     OPTIONAL_STEPS='signal checkout'
+    DEVICE='/dev/sdf'
+    VOLUME_UUID='728410c7-bb8a-657d-766e-feb1a79295c4'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='0:0'
     DATA_DIRECTORIES='zk-data zk-txn-logs kafka-data'
     SECRETS='APPLICATION_SECRET KAFKA_MANAGER_PASSWORD'
     COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
     COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
     BROKER_SERVICES='zookeeper broker'
+    REPOSITORY='https://github.com/confluentinc/examples'
+    COMMIT='22c78d174b0974e79910890866965fffd55caa52'
+    DIRECTORY='cp-all-in-one'
     NAME='kafka-1.example'
     GROUP='debian-broker-1'
 - path: /etc/systemd/system/kafka-node.service

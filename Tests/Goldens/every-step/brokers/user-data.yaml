@@ -1,10 +1,10 @@
 #cloud-config
 # kafka-cloud-init: any of the 3 brokers of every-step; a tag on its data volume sets the broker id, launch 3578af1f
-# Troubleshooting: sudo kafka-node status
+# In the EC2 console, paste user-data.gz.base64, the gzip form of this file in the same directory, and select "User data has already been base64 encoded".
 # Requires an existing data volume with the tags kafka-cluster=every-step kafka-cluster-id=Zm9vYmFyYmF6cXV4cXV1eA kafka-broker-id=ID
 # Requires the IAM role of instance profile kafka-every-step.
 # Requires the Route 53 hosted zone Z0123456789ABC.
-# Paste the gzip file instead.
+# Troubleshooting: sudo kafka-node status
 write_files:
 - path: /etc/kafka-node/broker-1.yml
   content: |
@@ -17,22 +17,22 @@ write_files:
     (broker-3/docker-compose.yml)
 - path: /etc/kafka-node/node.env
   content: |
-    DEVICE='/dev/sdf'
-    MOUNT='/var/data'
-    FSTAB_OPTIONS='defaults,noatime,nofail,allocsize=64k'
-    OWNER='0:0'
-    REPOSITORY='https://git.example/kafka.git'
-    COMMIT='0123456789abcdef0123456789abcdef01234567'
-    DIRECTORY='compose'
     CLUSTER='every-step'
     CLUSTER_ID='Zm9vYmFyYmF6cXV4cXV1eA'
     BOOTSTRAP='localhost:29092'
     PRODUCER_OPTION='--broker-list'
     OPTIONAL_STEPS='signal extra-packages'
+    DEVICE='/dev/sdf'
+    MOUNT='/var/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail,allocsize=64k'
+    OWNER='0:0'
     DATA_DIRECTORIES='zk-data zk-txn-logs kafka-data'
     COMPOSE_FILE='/opt/kafka-node/compose/docker-compose.yml'
     COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
     BROKER_SERVICES='zookeeper broker'
+    REPOSITORY='https://git.example/kafka.git'
+    COMMIT='0123456789abcdef0123456789abcdef01234567'
+    DIRECTORY='compose'
     PACKAGES='htop'
     INSTANCE_METADATA='PUBLIC_IPV4=public-ipv4'
     HOSTED_ZONE='Z0123456789ABC'
@@ -170,7 +170,7 @@ write_files:
     # An unused EBS sector is all zeros, or random if encrypted.
     is_unused() {
       local count
-      count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable."
+      count=$(read_samples "$1" | list_used_sectors | wc -l) || fail "$1 is unreadable. Repair or detach it."
       [ "$count" = 0 ]
     }
 
@@ -223,7 +223,7 @@ write_files:
         rm -rf $repo.new
         git init -q $repo.new
         cd $repo.new || exit
-        check_out_commit || back_off || fail "git fetch failed."
+        check_out_commit || back_off || fail "git fetch failed. Check the outbound internet access."
         sync
         mv $repo.new $repo
       fi
@@ -239,6 +239,7 @@ write_files:
     step_start() {
       has_free_space || fail "$FULL_MESSAGE"
       start_docker
+      repair_time_indexes
       wait_if_blank
       compose_up $BROKER_SERVICES
     }

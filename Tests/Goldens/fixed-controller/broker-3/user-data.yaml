@@ -1,33 +1,33 @@
 #cloud-config
 # kafka-cloud-init: broker 3 of fixed-controller, kafka-3.example, launch afb39556
-# Troubleshooting: sudo kafka-node status
+# In the EC2 console, paste user-data.gz.base64, the gzip form of this file in the same directory, and select "User data has already been base64 encoded".
 # Requires an existing data volume with the tags kafka-cluster=fixed-controller kafka-broker-id=3
 # Requires the IAM role of instance profile kafka-fixed-controller-broker-3.
-# Paste the gzip file instead.
+# Troubleshooting: sudo kafka-node status
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
     (broker-3/docker-compose.yml)
 - path: /etc/kafka-node/node.env
   content: |
-    DEVICE='/dev/sdf'
-    VOLUME_UUID='d00bf50d-1cd5-d9ed-9dd1-4d78b389d908'
-    MOUNT='/data'
-    FSTAB_OPTIONS='defaults,noatime,nofail'
-    OWNER='1000:1000'
-    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
-    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
-    DIRECTORY='cp-all-in-one-community'
     CLUSTER='fixed-controller'
     BROKER_ID='3'
     BOOTSTRAP='localhost:29092'
     STEPS='packages claim disk mount directories start verify signal schemas services lifecycle-hook checkout'
     OPTIONAL_STEPS='signal checkout'
+    DEVICE='/dev/sdf'
+    VOLUME_UUID='d00bf50d-1cd5-d9ed-9dd1-4d78b389d908'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='1000:1000'
     DATA_DIRECTORIES='controller-data kafka-data'
     COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
     COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
     BROKER_SERVICES='controller broker'
     SCHEMAS='_schemas --replication-factor 3'
+    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
+    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
+    DIRECTORY='cp-all-in-one-community'
     NAME='kafka-3.example'
     GROUP='fixed-controller-broker-3'
     PEERS='kafka-1.example:29092,kafka-2.example:29092'

@@ -31,6 +31,7 @@ services:
       KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 1
       KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: 1
       KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS: 0
+      KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1
       KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
     networks: {default: {aliases: [kafka-1.example]}}
     ports: ['29092:29092', '127.0.0.1:9092:9092']

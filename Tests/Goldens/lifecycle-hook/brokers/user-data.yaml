@@ -1,30 +1,30 @@
 #cloud-config
 # kafka-cloud-init: any of the 1 brokers of lifecycle-hook; a tag on its data volume sets the broker id, launch abe14ed7
-# Troubleshooting: sudo kafka-node status
+# In the EC2 console, paste user-data.gz.base64, the gzip form of this file in the same directory, and select "User data has already been base64 encoded".
 # Requires an existing data volume with the tags kafka-cluster=lifecycle-hook kafka-broker-id=ID
 # Requires the IAM role of instance profile kafka-lifecycle-hook.
-# Paste the gzip file instead.
+# Troubleshooting: sudo kafka-node status
 write_files:
 - path: /etc/kafka-node/broker-1.yml
   content: |
     (broker-1/docker-compose.yml)
 - path: /etc/kafka-node/node.env
   content: |
-    DEVICE='/dev/sdf'
-    MOUNT='/data'
-    FSTAB_OPTIONS='defaults,noatime,nofail'
-    OWNER='1000:1000'
-    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
-    COMMIT='1d2497ef468c76372c70f8ad3bd305036872a603'
-    DIRECTORY='cp-all-in-one-community'
     CLUSTER='lifecycle-hook'
     BOOTSTRAP='localhost:29092'
     STEPS='packages claim disk mount directories start verify signal lifecycle-hook checkout'
     OPTIONAL_STEPS='signal checkout'
+    DEVICE='/dev/sdf'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='1000:1000'
     DATA_DIRECTORIES='zk-data zk-txn-logs kafka-data'
     COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
     COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
     BROKER_SERVICES='zookeeper broker'
+    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
+    COMMIT='1d2497ef468c76372c70f8ad3bd305036872a603'
+    DIRECTORY='cp-all-in-one-community'
     NAME='kafka-1.example'
     GROUP='lifecycle-hook-brokers'
     BROKER_ID=''

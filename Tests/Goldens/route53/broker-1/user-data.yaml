@@ -1,34 +1,34 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of route53, kafka-1.example, launch 01036fa1
-# Troubleshooting: sudo kafka-node status
+# In the EC2 console, paste user-data.gz.base64, the gzip form of this file in the same directory, and select "User data has already been base64 encoded".
 # Requires an existing data volume with the tags kafka-cluster=route53 kafka-broker-id=1
 # Requires the IAM role of instance profile kafka-route53-broker-1.
 # Requires the Route 53 hosted zone Z0123456789ABC.
-# Paste the gzip file instead.
+# Troubleshooting: sudo kafka-node status
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
     (broker-1/docker-compose.yml)
 - path: /etc/kafka-node/node.env
   content: |
-    DEVICE='/dev/sdf'
-    VOLUME_UUID='5aec64aa-b37b-8c9f-c8c4-aa0520f789a1'
-    MOUNT='/data'
-    FSTAB_OPTIONS='defaults,noatime,nofail'
-    OWNER='1000:1000'
-    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
-    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
-    DIRECTORY='cp-all-in-one-community'
     CLUSTER='route53'
     BROKER_ID='1'
     BOOTSTRAP='localhost:29092'
     STEPS='packages claim disk mount directories secrets route53 start verify signal services lifecycle-hook checkout'
     OPTIONAL_STEPS='signal checkout'
+    DEVICE='/dev/sdf'
+    VOLUME_UUID='5aec64aa-b37b-8c9f-c8c4-aa0520f789a1'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='1000:1000'
     DATA_DIRECTORIES='kafka-data'
     SECRETS='KAFKA_UI_PASSWORD'
     COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
     COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
     BROKER_SERVICES='broker'
+    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
+    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
+    DIRECTORY='cp-all-in-one-community'
     NAME='kafka-1.example'
     HOST='kafka-1.example'
     HOSTED_ZONE='Z0123456789ABC'

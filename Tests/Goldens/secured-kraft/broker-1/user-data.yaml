@@ -1,36 +1,36 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of secured-kraft, kafka-1.example.internal, launch b3bf8315
-# Troubleshooting: sudo kafka-node status
+# In the EC2 console, paste user-data.gz.base64, the gzip form of this file in the same directory, and select "User data has already been base64 encoded".
 # Requires an existing data volume with the tags kafka-cluster=secured-kraft kafka-broker-id=1
 # Requires the IAM role of instance profile kafka-secured-kraft-broker-1.
 # Requires the bundle in Parameter Store.
-# Paste the gzip file instead.
+# Troubleshooting: sudo kafka-node status
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
     (broker-1/docker-compose.yml)
 - path: /etc/kafka-node/node.env
   content: |
-    DEVICE='/dev/sdf'
-    VOLUME_UUID='3e4f96e1-f875-6cc6-5357-127acbd4d8d9'
-    MOUNT='/data'
-    FSTAB_OPTIONS='defaults,noatime,nofail'
-    OWNER='1000:1000'
-    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
-    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
-    DIRECTORY='cp-all-in-one-community'
     BUNDLE='/kafka-cloud-init/secured-kraft/board/(its hash)'
     CLUSTER='secured-kraft'
     BROKER_ID='1'
     BOOTSTRAP='broker:29094 --command-config /etc/kafka/secrets/client.properties'
     STEPS='packages bundle claim disk mount directories secrets keys start verify schemas passwords user-certificates new-users signal services checkout'
     OPTIONAL_STEPS='signal checkout'
+    DEVICE='/dev/sdf'
+    VOLUME_UUID='3e4f96e1-f875-6cc6-5357-127acbd4d8d9'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='1000:1000'
     DATA_DIRECTORIES='controller-data kafka-data'
     SECRETS='KEY_STORE_PASSWORD KAFKA_UI_PASSWORD'
     COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
     COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
     BROKER_SERVICES='controller broker'
     SCHEMAS='_schemas --replication-factor 3'
+    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
+    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
+    DIRECTORY='cp-all-in-one-community'
     NAME='kafka-1.example.internal'
     AUTHORITY_PARAMETER='/kafka-cloud-init/secured-kraft'
     CERTIFICATES='controller:1000 broker:1000 schema-registry:1000 kafka-ui:1000'

@@ -1,9 +1,9 @@
 #cloud-config
 # kafka-cloud-init: any of the 3 brokers of volume-controller; a tag on its data volume sets the broker id, launch 48f74f65
-# Troubleshooting: sudo kafka-node status
+# In the EC2 console, paste user-data.gz.base64, the gzip form of this file in the same directory, and select "User data has already been base64 encoded".
 # Requires an existing data volume with the tags kafka-cluster=volume-controller kafka-broker-id=ID
 # Requires the IAM role of instance profile kafka-volume-controller.
-# Paste the gzip file instead.
+# Troubleshooting: sudo kafka-node status
 write_files:
 - path: /etc/kafka-node/broker-1.yml
   content: |
@@ -16,21 +16,21 @@ write_files:
     (broker-3/docker-compose.yml)
 - path: /etc/kafka-node/node.env
   content: |
+    CLUSTER='volume-controller'
+    BOOTSTRAP='localhost:29092'
+    OPTIONAL_STEPS='signal checkout'
     DEVICE='/dev/sdf'
     MOUNT='/data'
     FSTAB_OPTIONS='defaults,noatime,nofail'
     OWNER='1000:1000'
-    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
-    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
-    DIRECTORY='cp-all-in-one-community'
-    CLUSTER='volume-controller'
-    BOOTSTRAP='localhost:29092'
-    OPTIONAL_STEPS='signal checkout'
     DATA_DIRECTORIES='controller-data kafka-data'
     COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
     COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
     BROKER_SERVICES='controller broker'
     SCHEMAS='_schemas --replication-factor 3'
+    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
+    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
+    DIRECTORY='cp-all-in-one-community'
     GROUP='volume-controller-brokers'
     QUORUM='3'
     BROKER_ID=''

@@ -1,9 +1,9 @@
 #cloud-config
 # kafka-cloud-init: any of the 3 brokers of volume-zookeeper; a tag on its data volume sets the broker id, launch f8d2deac
-# Troubleshooting: sudo kafka-node status
+# In the EC2 console, paste user-data.gz.base64, the gzip form of this file in the same directory, and select "User data has already been base64 encoded".
 # Requires an existing data volume with the tags kafka-cluster=volume-zookeeper kafka-broker-id=ID
 # Requires the IAM role of instance profile kafka-volume-zookeeper.
-# Paste the gzip file instead.
+# Troubleshooting: sudo kafka-node status
 write_files:
 - path: /etc/kafka-node/broker-1.yml
   content: |
@@ -16,22 +16,22 @@ write_files:
     (broker-3/docker-compose.yml)
 - path: /etc/kafka-node/node.env
   content: |
-    DEVICE='/dev/sdf'
-    MOUNT='/data'
-    FSTAB_OPTIONS='defaults,noatime,nofail'
-    OWNER='0:0'
-    REPOSITORY='https://github.com/confluentinc/examples'
-    COMMIT='22c78d174b0974e79910890866965fffd55caa52'
-    DIRECTORY='cp-all-in-one'
     CLUSTER='volume-zookeeper'
     BOOTSTRAP='localhost:29092'
     PRODUCER_OPTION='--broker-list'
     OPTIONAL_STEPS='signal checkout'
+    DEVICE='/dev/sdf'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='0:0'
     DATA_DIRECTORIES='zk-data zk-txn-logs kafka-data'
     COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
     COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
     BROKER_SERVICES='zookeeper broker'
     SCHEMAS='_schemas --replication-factor 3'
+    REPOSITORY='https://github.com/confluentinc/examples'
+    COMMIT='22c78d174b0974e79910890866965fffd55caa52'
+    DIRECTORY='cp-all-in-one'
     GROUP='volume-zookeeper-brokers'
     BROKER_ID=''
     STEPS='packages claim disk mount directories secrets start verify signal schemas services lifecycle-hook kafka-manager checkout'
