@@ -10,9 +10,9 @@ extension ClusterScriptTests {
       cd output/$CLUSTER
       hash() { sha256sum bundle.sh 2> /dev/null | cut -c -64 | grep . || echo no-bundle; }
       old=$(hash)
-      [ ! -e bundle.sh ] || sed -i s/restrict_directories/chmod/ bundle.sh
+      [ ! -e bundle.sh ] || sed -i s/restrict_directories/chmod/g bundle.sh
       for directory in broker-?; do
-        sed -i "s/restrict_directories/chmod/; s/$old/$(hash)/" $directory/user-data.yaml
+        sed -i "s/restrict_directories/chmod/g; s/$old/$(hash)/" $directory/user-data.yaml
         sed -i "s|\"UserData\": \"[^\"]*|\"UserData\": \"$(gzip -9 < $directory/user-data.yaml | base64 -w 0)|" $directory/launch-template.json
       done
       cd ../..

@@ -16,7 +16,7 @@ extension ClusterScriptTests {
     """#
 
   private static let oneBroker = #"""
-    echo 1 > lab/brokers; touch lab/no-claim
+    echo 1 > lab/brokers; touch lab/no-claim; rm -r output
     one() { draw --set nodes.count=1 --set 'nodes.zones=[ap-northeast-2a]' "$@"; }
     flushing() { grep -c KAFKA_LOG_FLUSH lab/$(instances)/docker-compose.yml || true; }
     """#
@@ -164,10 +164,11 @@ extension ClusterScriptTests {
       touch lab/no-claim
       in_one_zone() { rm -r output; draw --set 'nodes.zones=[ap-northeast-2a]' "$@"; }
       in_one_zone; cluster launch > /dev/null; make_old
-      in_one_zone
+      cp output/$CLUSTER/launched-in .
+      in_one_zone; cp launched-in output/$CLUSTER
       fails cluster roll --yes; said 'Name their zones' | named refusal
       kept | named kept
-      in_one_zone --set broker.log.flush.interval.messages=1
+      in_one_zone --set broker.log.flush.interval.messages=1; cp launched-in output/$CLUSTER
       roll_plan | wc -l | named 'plan with the property'
       """#,
       "flush-zone"

@@ -485,7 +485,7 @@ check_volume() {
 
 # When Kafka stops or rolls a segment, it appends an entry to the segment's time index, and does not flush it (KAFKA-20979). After a
 # power loss or in a snapshot, that entry reads as zeros, so retention dates the segment to 1970 and deletes it. Kafka rebuilds both
-# indexes of a segment whose offset index is missing (LogLoader). A controller's log needs no repair: retention ignores its timestamps.
+# indexes of a segment whose offset index is missing (LogLoader). Retention ignores the timestamps in a controller's log.
 repair_time_indexes() {
   local segments
   if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
@@ -548,9 +548,9 @@ query_metadata() {
   curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1"
 }
 
-# Prints the instance's target state in its Auto Scaling group, or nothing if it is not known to be in one. The value needs no IAM role.
-# It can appear some time after the launch, and a former member has `Detached` (Auto Scaling user guide, "Retrieve the target
-# lifecycle state through instance metadata").
+# Prints the instance's target state in its Auto Scaling group, or nothing if it is not known to be in one. The value needs no
+# IAM role. It can appear some time after the launch, and a former member has `Detached` (Auto Scaling user guide, "Retrieve the
+# target lifecycle state through instance metadata").
 group_state() {
   local state
   state=$(query_metadata autoscaling/target-lifecycle-state) || [ $? = 22 ] || return

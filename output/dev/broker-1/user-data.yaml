@@ -687,11 +687,13 @@ write_files:
     }
     refuse_group() {
       local state zone
-      state=$(group_state) || fail "the instance metadata service did not respond, so this may be an empty replacement in an Auto Scaling group."
+      state=$(group_state) ||
+        fail "the instance metadata service did not respond, so this may be an empty replacement in an Auto Scaling group."
       if [ "$state" ]; then
         zone=$(instance_metadata placement/availability-zone)
-        fail "this broker has no data, and an Auto Scaling group would replace it without its volume. Attach its previous volume, if any." \
-          "For a group, use the user-data from: kafka-cloud-init render $CLUSTER -o group --set identity=volume --set 'route53={}'" \
+        fail "this broker has no data, and an Auto Scaling group would replace it without its volume." \
+          "Attach its previous volume, if any. For a group, use the user-data from:" \
+          "kafka-cloud-init render $CLUSTER -o group --set identity=volume --set 'route53={}'" \
           "--set 'nodes.host=kafka-{id}.$CLUSTER.internal' --set 'nodes.zones=[$zone]' --set 'delivery=[launch-template]'"
       fi
     }

@@ -40,10 +40,14 @@ package enum Packing: Sendable, CaseIterable {
 
   package var isDense: Bool { self == .denseGzip || self == .denseBundle }
 
-  /// Whether to try zopfli on user-data that zlib leaves this many bytes over EC2's limit.
-  ///
-  /// The bound is 5% of that limit. Zopfli saves 7% of hexadecimal text, so it is 20% where the alternative is an error.
-  func triesZopfli(forExcess excess: Int) -> Bool {
-    isDense && (1...(self == .denseBundle ? 3_277 : 820)).contains(excess)
+  /// The slower compressor to try on user-data that is `excess` bytes over EC2's limit; nil if none is needed, or would help.
+  func compressor(after compressor: Compressor, excess: Int) -> Compressor? {
+    switch compressor {
+    // The comments must leave the reserve free, and zlib saves less than twice as much.
+    case .fastZlib: excess <= -UserData.reserve || (self == .commentedGzip && excess > UserData.reserve) ? nil : .zlib
+    // The bound is 5% of the limit. Zopfli saves 7% of hexadecimal text, so it is 20% where the alternative is an error.
+    case .zlib: isDense && (1...(self == .denseBundle ? 3_277 : 820)).contains(excess) ? .zopfli : nil
+    case .zopfli: nil
+    }
   }
 }

@@ -20,9 +20,12 @@ package struct UserData: Sendable {
   package init(of node: NodeDescription, code: CodeLayout, packedAs packing: Packing) {
     tree = UserDataTree(of: node, code: code, packedAs: packing)
     document = tree.bytes
-    let withZlib: [UInt8]? = packing.form == .text ? nil : Compressor.zlib.gzip(document)
-    compressor = packing.triesZopfli(forExcess: (withZlib?.count ?? 0) - Self.limit) ? .zopfli : .zlib
-    gzip = compressor == .zopfli ? compressor.gzip(document) : withZlib
+    var compressor: Compressor = .fastZlib
+    var gzip: [UInt8]? = packing.form == .text ? nil : compressor.gzip(document)
+    while let size = gzip?.count, let next = packing.compressor(after: compressor, excess: size - Self.limit) {
+      (compressor, gzip) = (next, next.gzip(document))
+    }
+    (self.compressor, self.gzip) = (compressor, gzip)
   }
 
   /// The bytes by which the user-data exceeds EC2's size limit; negative if there is free space.

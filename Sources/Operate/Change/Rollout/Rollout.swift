@@ -74,6 +74,7 @@ package struct Rollout: Sendable {
       deployment.map { isMissing(.indexRepair) || $0.manifest.text(RenderManifest.predatesIndexRepairKey) != nil }
       ?? false
     let mayLackIndexRepair: Bool = predatesIndexRepair && deployment?.hasRolledOutIndexRepair != true
+    let altersQuorum: Bool = order.isStagePending && order.stage?.change.altersQuorum == true
     for node in nodes {
       var entry = node.manifestEntry
       var hashes = AcceptedHashes(launch: node.launchHash, composeFile: node.composeFile, acls: acls)
@@ -103,7 +104,7 @@ package struct Rollout: Sendable {
         // `roll` itself finds the nodes that lack the repair, so this changes no accepted hash.
         let addsFlush: Bool =
           !oldNode.flushesEachWrite && NodeSnapshot(id: node.id, composeFile: newFile)?.flushesEachWrite == true
-        if addsFlush && mayLackIndexRepair && !order.isStagePending { change.addFlush(composeFile: (oldFile, newFile)) }
+        if addsFlush && mayLackIndexRepair && !altersQuorum { change.addFlush(composeFile: (oldFile, newFile)) }
         changes[node.id] = change
       }
       for (key, value) in hashes.entries { entry[key] = value }

@@ -1,7 +1,7 @@
 #!/bin/bash
-# Prints the instance's target state in its Auto Scaling group, or nothing if it is not known to be in one. The value needs no IAM role.
-# It can appear some time after the launch, and a former member has `Detached` (Auto Scaling user guide, "Retrieve the target
-# lifecycle state through instance metadata").
+# Prints the instance's target state in its Auto Scaling group, or nothing if it is not known to be in one. The value needs no
+# IAM role. It can appear some time after the launch, and a former member has `Detached` (Auto Scaling user guide, "Retrieve the
+# target lifecycle state through instance metadata").
 group_state() {
   local state
   state=$(query_metadata autoscaling/target-lifecycle-state) || [ $? = 22 ] || return

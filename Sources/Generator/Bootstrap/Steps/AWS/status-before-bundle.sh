@@ -6,7 +6,7 @@ if [ ! -e /etc/kafka-node/bundle.sh ]; then
   list_brokers() { false; }
   is_docker_active() { false; }
   measure() { echo 0; }
-  check_file_system() { :; }
   describe_certificates() { :; } # with renewal
   warn_of_group() { :; } # with group
+  check_file_system() { :; }
 fi

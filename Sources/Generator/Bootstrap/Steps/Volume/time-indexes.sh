@@ -1,7 +1,7 @@
 #!/bin/bash
 # When Kafka stops or rolls a segment, it appends an entry to the segment's time index, and does not flush it (KAFKA-20979). After a
 # power loss or in a snapshot, that entry reads as zeros, so retention dates the segment to 1970 and deletes it. Kafka rebuilds both
-# indexes of a segment whose offset index is missing (LogLoader). A controller's log needs no repair: retention ignores its timestamps.
+# indexes of a segment whose offset index is missing (LogLoader). Retention ignores the timestamps in a controller's log.
 repair_time_indexes() {
   local segments
   if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
