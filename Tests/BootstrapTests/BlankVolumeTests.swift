@@ -63,25 +63,27 @@ struct BlankVolumeTests {
   }
 
   @Test(arguments: [
-    ("vol01", "vol02", ":", false), ("vol01", "vol01", ":", true), ("", "vol02", ":", true), ("vol01", "", ":", true),
-    ("vol01", "vol02", "rm /brokers", false), ("vol01", "vol02", "rm /brokers; echo kafka > /unreachable", false),
-    ("vol01", "vol02", "rm /brokers /zookeeper; echo kafka > /unreachable", false),
-    ("vol01", "vol02", "sed -i 's/none/2/; s/Isr: 1/Isr: 2/' /partitions", true),
+    ("vol01", "vol02", ":", "elect-leaders"), ("vol01", "vol01", ":", ""), ("", "vol02", ":", ""),
+    ("vol01", "", ":", ""),
+    ("vol01", "vol02", "rm /brokers", "Check their status."),
+    ("vol01", "vol02", "rm /brokers; echo kafka > /unreachable", "rm /data/.volume-id"),
+    ("vol01", "vol02", "rm /brokers /zookeeper; echo kafka > /unreachable", "rm /data/.volume-id"),
+    ("vol01", "vol02", "sed -i 's/none/2/; s/Isr: 1/Isr: 2/' /partitions", ""),
   ])
   func `a known copy starts only once running brokers show that it would not lead them`(
     recorded: String,
     attached: String,
     setUp: String,
-    starts: Bool
+    advice: String
   ) throws {
     let machine = try machine(["none 1,2 1"])
     try machine.replace("lsblk", by: "echo \(attached)")
     let data = "touch /data/kafka-data/recovery-point-offset-checkpoint; printf '\(recorded)' > /data/.volume-id"
     let output = try run("start", on: machine, after: "\(data); \(setUp); trap 'xargs < /data/.volume-id' EXIT")
     #expect(
-      starts
+      advice.isEmpty
         ? output == "started\n\(attached.isEmpty ? recorded : attached)\n"
-        : output.contains(/has a copy of its volume.*(elect-leaders|rm .data..volume-id)\nvol01/),
+        : output.contains("has a copy of its volume") && output.hasSuffix("\(advice)\nvol01\n"),
       "\(output)"
     )
   }

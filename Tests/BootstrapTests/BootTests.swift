@@ -218,7 +218,7 @@ struct BootTests {
     try machine.write(SecuredNode.ca, to: "/ca")
     let run = try machine.run(
       """
-      if [ -e /bundle.sh ]; then (. /bundle.sh; install_bundle); cp /bundle.sh /etc/kafka-node; fi
+      if [ -e /bundle.sh ]; then (. /etc/kafka-node/node.env; . /bundle.sh; install_bundle); cp /bundle.sh /etc/kafka-node; fi
       boot() { kafka-node boot &> /log; cut -d ' ' -f 1,2 /run/kafka-node/steps/start; lsattr -ld /data/kafka-data | grep -o Immutable; }
       kafka-node mount; kafka-node directories; chmod \(mode) /data/kafka-data; chattr +i /data/kafka-data
       : > /zookeeper; : > /brokers; boot; rm /zookeeper; boot; stat -c %a /data/kafka-data

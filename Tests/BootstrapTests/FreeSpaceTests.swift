@@ -70,8 +70,8 @@ struct FreeSpaceTests {
         45:
         kafka-node: stopping broker: /data is full
         kafka-node: stopping zookeeper: /data is full
-        kafka-node: starting zookeeper
-        kafka-node: starting broker
+        kafka-node: starting zookeeper: /data works again
+        kafka-node: starting broker: /data works again
 
         """
     )

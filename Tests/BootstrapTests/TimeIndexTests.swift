@@ -62,7 +62,7 @@ struct TimeIndexTests {
 
   @Test func `Kafka does not start if an index can't be read`() throws {
     let output = try run("kafka-node start 2>&1 | tail -n 1; grep -c ' up ' /calls", replacing: ["od": "exit 1"])
-    #expect(output == "kafka-node: could not read the time indexes in /data/kafka-data.\n0\n")
+    #expect(output.contains(/^kafka-node: could not read the time indexes in .data.kafka-data.*\n0\n$/), "\(output)")
   }
 
   @Test(arguments: [0, 1]) func `the volume is flushed after Kafka has stopped, even if that failed`(status: Int) throws

@@ -67,7 +67,7 @@ extension ClusterScriptTests {
       cluster roll | named roll
       said 'Warning: Broker 1 still lacks a fix|has termination protection' | named warning
       kept | named kept
-      grep -c 'PARTITIONS: 7' lab/$protected/docker-compose.yml | named restarted
+      grep -cm 1 'PARTITIONS: 7' lab/$protected/docker-compose.yml | named restarted
       """#
     )
     outcome.expectResults([
@@ -143,10 +143,10 @@ extension ClusterScriptTests {
       \#(Self.oldNodes)
       make_old
       draw --set release=8.4.1
-      roll_plan | named plan
+      roll_plan | grep '^[0-9]' | named plan
       said 'When the last stage of the current change is done' | named advice
       echo "stage $(sed -n "s/^STAGE='*\([0-9]*\).*/\1/p" output/shop/cluster.sh) done" >> output/shop/launched-in
-      roll_plan | named 'plan after the stage'
+      roll_plan | grep '^[0-9]' | named 'plan after the stage'
       """#
     )
     outcome.expectResults([

@@ -480,7 +480,8 @@ repair_time_indexes() {
   if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
     return
   fi
-  segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data."
+  segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data." \
+    "If the log names one, delete it and the .index file of the same name. Kafka will rebuild both."
   # Check again, because Docker or an operator may have started the broker meanwhile.
   if [ -z "$segments" ] || is_kafka_data_in_use; then
     return
@@ -921,8 +922,11 @@ list_awaited() {
 
 # cluster.sh searches the message for "has a copy".
 fail_as_lone_copy() {
-  fail "this broker has a copy of its volume, and no other broker responds. Start the other brokers." \
-    "Only if you are restoring all of them from one backup, run: sudo rm $MOUNT/.volume-id"
+  local advice="Start them. Only if all are lost, or restored from one backup, run: sudo rm $MOUNT/.volume-id"
+  if is_peer_listening; then
+    advice='Check their status.'
+  fi
+  fail "this broker has a copy of its volume, and no other broker responds. $advice"
 }
 
 fail_as_waiting() {

@@ -7620,12 +7620,12 @@ describe_fix_obstacle() {
 
 # describe_container_access BROKER: says so if the containers of a secured node may use its role, although the profile does not allow that.
 describe_container_access() {
-  local instance options
+  local instance metadata
   if [[ -z $SECURED || $(rendered_hop_limit) != 1 ]]; then return; fi
   instance=$(instance "$1") || exit
-  options=$(aws ec2 describe-instances --instance-ids "$instance" \
+  metadata=$(aws ec2 describe-instances --instance-ids "$instance" \
     --query 'Reservations[].Instances[].[MetadataOptions.HttpPutResponseHopLimit, MetadataOptions.HttpTokens]') || exit
-  if [[ ${options%%[[:space:]]*} != 1 || $options = *optional ]]; then echo "The containers on $instance can use its IAM role"; fi
+  if [[ ${metadata%%[[:space:]]*} != 1 || $metadata = *optional ]]; then echo "The containers on $instance can use its IAM role"; fi
 }
 
 # The deployment updates every other launch template.

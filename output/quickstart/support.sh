@@ -478,7 +478,8 @@ repair_time_indexes() {
   if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
     return
   fi
-  segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data."
+  segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data." \
+    "If the log names one, delete it and the .index file of the same name. Kafka will rebuild both."
   # Check again, because Docker or an operator may have started the broker meanwhile.
   if [ -z "$segments" ] || is_kafka_data_in_use; then
     return

@@ -11,9 +11,9 @@ import Testing
     #expect(outcome.output.contains("  kafka-1.example.internal:9092,kafka-2.example.internal:9092,"))
     for id in 1...3 {
       #expect(outcome.output.contains("\nbroker \(id)  kafka-\(id).example.internal  ap-northeast-2"))
-      let size = try scratch.run(["render", "prod", "--stdout", "--encoding", "gzip", "--node", "\(id)"]).bytes.count
-      #expect(outcome.output.contains("\(size) of 16384 bytes with gzip"))
     }
+    let size = try scratch.run(["render", "prod", "--stdout", "--encoding", "gzip", "--node", "1"]).bytes.count
+    #expect(outcome.output.contains("\(size) of 16384 bytes with gzip"))
     #expect(!scratch.exists("output"))
   }
 

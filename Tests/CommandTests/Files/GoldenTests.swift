@@ -91,9 +91,12 @@ import Text
         .mapValues { String(decoding: $0, as: UTF8.self) }
       let texts = try words.map { word in
         (word, try scratch.shell("base64 --decode <<< \"$WORD\" | gunzip", environment: ["WORD": word]).output)
-      }.filter { !documents.values.contains($0.1) }
-      let ends = texts.filter { _, text in documents.values.allSatisfy { $0.hasSuffix(text) } }
+      }
+      let ends = texts.filter { _, text in documents.values.allSatisfy { $0.hasSuffix(text) && $0 != text } }
       for (word, text) in texts {
+        for (path, document) in documents where document == text {
+          template = template.bytewise.replacing(word, with: "(\(path), as gzip)")
+        }
         for (path, document) in documents where ends.contains(where: { document == text + $0.1 }) {
           template = template.bytewise.replacing(word, with: "(\(path) up to the common end, as gzip)")
         }
@@ -119,7 +122,7 @@ import Text
 
     /// Replaces the support functions with a placeholder, whether they are packed or not.
     private static func withoutSupport(_ text: String) -> String {
-      text.replacing(#/( path: /etc/kafka-node/support.sh\n)(?: {2}.*\n)+/#) { "\($0.1)  (support.sh)\n" }
+      text.replacing(#/( path: /etc/kafka-node/support.sh\n)(?: {2}.*\n|\n)+/#) { "\($0.1)  (support.sh)\n" }
     }
   }
 

@@ -162,10 +162,9 @@ import Testing
 
   @Test func `growing user-data passes through every packing, and keeps its whole header`() throws {
     var seen: [String] = []
-    for size in stride(from: 1, through: 15_001, by: 500) {
+    for (form, size) in [("text", 1)] + stride(from: 1, through: 15_001, by: 500).map({ ("gzip", $0) }) {
       let file = "cloud_config={write_files: [{path: /a, content: '\(Self.noise(size))'}]}"
-      let form = "user_data_form=\(size == 1 ? "text" : "gzip")"
-      let node = try render("kraft-dev", ["services=[broker]", form, file])[0]
+      let node = try render("kraft-dev", ["services=[broker]", "user_data_form=\(form)", file])[0]
       let header = node.readable.split(separator: "\n").prefix { $0.hasPrefix("#") }
       #expect(
         header[2].contains(node.form == "text" ? "paste this file, and do not select" : "paste user-data.gz.base64")

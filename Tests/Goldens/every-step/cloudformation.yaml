@@ -219,7 +219,7 @@ Resources:
           - {Key: kafka-cluster, Value: every-step}
           - {Key: kafka-cluster-id, Value: Zm9vYmFyYmF6cXV4cXV1eA}
           - {Key: team, Value: 'it''s $5 "%" ${x} %{y}'}
-        UserData: (brokers/user-data.gz.base64)
+        UserData: (brokers/user-data.yaml, as gzip)
   BrokersGroup:
     Type: AWS::AutoScaling::AutoScalingGroup
     CreationPolicy:

@@ -117,7 +117,7 @@ Resources:
           Tags: [{Key: Name, Value: kafka.example.com}, {Key: kafka-cluster, Value: no-claim}, {Key: kafka-broker-id, Value: '1'}]
         - ResourceType: volume
           Tags: [{Key: Name, Value: kafka.example.com}, {Key: kafka-cluster, Value: no-claim}, {Key: kafka-broker-id, Value: '1'}]
-        UserData: (broker-1/user-data.gz.base64)
+        UserData: (broker-1/user-data.yaml, as gzip)
         SecurityGroupIds: [{'Fn::GetAtt': [Nodes, GroupId]}]
   Broker1Group:
     Type: AWS::AutoScaling::AutoScalingGroup

@@ -173,7 +173,7 @@ Resources:
           - {Key: kafka-volumes, Value: {'Fn::If': [MakesBroker1Volume, {Ref: Broker1Volume}, {Ref: Broker1VolumeId}]}}
           - {Key: kafka-stack, Value: {'Fn::Sub': '${AWS::StackName} Broker1Group'}}
         - {ResourceType: volume, Tags: [{Key: Name, Value: kafka.example.com root}, {Key: kafka-cluster, Value: operations}]}
-        UserData: (broker-1/user-data.gz.base64)
+        UserData: (broker-1/user-data.yaml, as gzip)
         SecurityGroupIds: [{'Fn::GetAtt': [Nodes, GroupId]}]
   Broker1Group:
     Type: AWS::AutoScaling::AutoScalingGroup

@@ -179,7 +179,7 @@ Resources:
                 - {'Fn::If': [MakesBroker3Volume, {Ref: Broker3Volume}, {Ref: Broker3VolumeId}]}
           - {Key: kafka-stack, Value: {'Fn::Sub': '${AWS::StackName} BrokersGroup'}}
         - {ResourceType: volume, Tags: [{Key: Name, Value: volume-controller root}, {Key: kafka-cluster, Value: volume-controller}]}
-        UserData: (brokers/user-data.gz.base64)
+        UserData: (brokers/user-data.yaml, as gzip)
   BrokersGroup:
     Type: AWS::AutoScaling::AutoScalingGroup
     Properties:

@@ -606,7 +606,8 @@ write_files:
       if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
         return
       fi
-      segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data."
+      segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data." \
+        "If the log names one, delete it and the .index file of the same name. Kafka will rebuild both."
       if [ -z "$segments" ] || is_kafka_data_in_use; then
         return
       fi

@@ -624,7 +624,8 @@ write_files:
       if [ ! -d "$MOUNT/kafka-data" ] || is_kafka_data_in_use; then
         return
       fi
-      segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data."
+      segments=$(list_damaged_segments) || fail "could not read the time indexes in $MOUNT/kafka-data." \
+        "If the log names one, delete it and the .index file of the same name. Kafka will rebuild both."
       if [ -z "$segments" ] || is_kafka_data_in_use; then
         return
       fi
@@ -799,8 +800,11 @@ write_files:
       list_other_replicas "/$NO_LEADER/p" "${LOST-} $brokers"
     }
     fail_as_lone_copy() {
-      fail "this broker has a copy of its volume, and no other broker responds. Start the other brokers." \
-        "Only if you are restoring all of them from one backup, run: sudo rm $MOUNT/.volume-id"
+      local advice="Start them. Only if all are lost, or restored from one backup, run: sudo rm $MOUNT/.volume-id"
+      if is_peer_listening; then
+        advice='Check their status.'
+      fi
+      fail "this broker has a copy of its volume, and no other broker responds. $advice"
     }
     fail_as_waiting() {
       local down

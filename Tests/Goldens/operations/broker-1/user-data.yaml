@@ -390,63 +390,6 @@ write_files:
         }
       ]
     }
-- path: /etc/systemd/system/kafka-node.service
-  content: |
-    [Unit]
-    After=docker.service
-    Wants=kafka-node-boot.service
-    [Service]
-    RemainAfterExit=yes
-    ExecStop=-/usr/sbin/kafka-node stop_containers
-    TimeoutStopSec=10min
-    [Install]
-    WantedBy=multi-user.target
-- path: /etc/systemd/system/kafka-node-boot.service
-  content: |
-    [Unit]
-    After=kafka-node.service
-    PartOf=kafka-node.service
-    [Service]
-    ExecStart=/usr/sbin/kafka-node service
-    RemainAfterExit=yes
-    Restart=on-failure
-    StandardOutput=journal+console
-    EnvironmentFile=-/etc/environment
-- path: /etc/systemd/system/docker.service.d/kafka-node.conf
-  content: |
-    [Unit]
-    RequiresMountsFor=/data
-    [Service]
-    ExecStartPre=/usr/sbin/kafka-node check_volume
-- path: /etc/docker/daemon.json
-  content: |
-    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
-- path: /etc/systemd/system/kafka-room.service
-  content: |
-    [Unit]
-    After=docker.service
-    [Service]
-    ExecStart=/usr/sbin/kafka-node watch_volume
-    ExecStop=-/usr/sbin/kafka-node stop_at_shutdown
-    TimeoutStopSec=10min
-    Restart=always
-    StandardOutput=journal+console
-- path: /etc/systemd/system/kafka-alarms.service
-  content: |
-    [Service]
-    Type=oneshot
-    ExecStart=/usr/sbin/kafka-node report
-    StandardOutput=null
-    StandardError=journal
-    EnvironmentFile=-/etc/environment
-- path: /etc/systemd/system/kafka-alarms.timer
-  content: |
-    [Timer]
-    OnActiveSec=0
-    OnUnitActiveSec=1min
-    AccuracySec=1s
-    [Install]
-    WantedBy=timers.target
 - path: /usr/sbin/kafka-node
   permissions: '0755'
   content: |
@@ -454,6 +397,4 @@ write_files:
 - path: /etc/kafka-node/support.sh
   (support.sh)
 runcmd:
-- systemctl enable kafka-node
-- systemctl try-restart docker
-- systemctl start kafka-node
+- kafka-node units

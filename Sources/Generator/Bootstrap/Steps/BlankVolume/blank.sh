@@ -127,8 +127,11 @@ list_awaited() {
 
 # cluster.sh searches the message for "has a copy".
 fail_as_lone_copy() {
-  fail "this broker has a copy of its volume, and no other broker responds. Start the other brokers." \
-    "Only if you are restoring all of them from one backup, run: sudo rm $MOUNT/.volume-id"
+  local advice="Start them. Only if all are lost, or restored from one backup, run: sudo rm $MOUNT/.volume-id"
+  if is_peer_listening; then
+    advice='Check their status.'
+  fi
+  fail "this broker has a copy of its volume, and no other broker responds. $advice"
 }
 
 fail_as_waiting() {
