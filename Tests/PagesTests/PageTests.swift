@@ -53,7 +53,7 @@ import Text
   func `every button copies its exact text by keyboard, and the page makes no network request`() throws {
     let (page, readme) = try seen(Self.hostile)
     #expect(page.title == "Kafka cluster shop")
-    #expect(page.buttons == ["broker-1/user-data.yaml": "same"])
+    #expect(page.buttons == ["broker-1/user-data.gz.base64": "same"])
     #expect(page.requests == ["index.html"] && page.errors == [])
     #expect(page.outside == [] && page.nameless == [])
     let commands = readme.split(separator: "\n", omittingEmptySubsequences: false).split { !$0.hasPrefix("    ") }

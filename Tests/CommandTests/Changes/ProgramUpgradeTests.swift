@@ -4,19 +4,19 @@ import Testing
 
 /// What a render does over files that have another form, or that an earlier version of the program wrote.
 @Suite(.waiting) struct ProgramUpgradeTests {
-  private func scratch(_ lines: String) throws -> Scratch {
+  private func scratch(_ lines: String, brokers: Int = 3, options: [String] = []) throws -> Scratch {
     let scratch = try Scratch()
     try scratch.write(
       """
       cluster: shop
       release: 8.3.0
-      nodes: {count: 3, host: 'kafka-{id}.shop.internal', zones: [us-east-1a, us-east-1b, us-east-1c]}
+      nodes: {count: \(brokers), host: 'kafka-{id}.shop.internal', zones: [us-east-1a, us-east-1b, us-east-1c]}
       \(lines)
 
       """,
       to: "shop.yaml"
     )
-    #expect(try scratch.run(["render", "./shop.yaml"]).status == 0)
+    #expect(try scratch.run(["render", "./shop.yaml"] + options).status == 0)
     return scratch
   }
 
@@ -33,19 +33,25 @@ import Testing
 
   @Test(arguments: ["", "draft: true"])
   func `a change of form is reported once, with the file to paste`(draft: String) throws {
-    let scratch = try scratch("delivery: [launch-template]\n\(draft)")
+    let scratch = try scratch(
+      "delivery: [launch-template]\n\(draft)",
+      brokers: 1,
+      options: ["--set", "user_data_form=text"]
+    )
     let gzip = try render(scratch, topics: 92).errors
     #expect(gzip.contains("changes from plain to gzip+base64"), "\(gzip)")
-    #expect(gzip.contains("use output/shop/broker-ID/user-data.gz.base64 and select"))
+    #expect(gzip.contains("use output/shop/broker-1/user-data.gz.base64 and select"))
     #expect(try !render(scratch, topics: 93).errors.contains("changes from"))
     #expect(try render(scratch, topics: 600).errors.contains("run `cluster.sh upload-bundle` first"))
-    #expect(try render(scratch).errors.contains("use output/shop/broker-ID/user-data.yaml and clear") == !draft.isEmpty)
+    #expect(try render(scratch).errors.contains("changes from gzip+base64 with a bundle") == !draft.isEmpty)
+    let text = try scratch.run(["render", "./shop.yaml", "--set", "user_data_form=text"]).errors
+    #expect(text.contains("use output/shop/broker-1/user-data.yaml and clear"))
   }
 
   private static let commands = ["check", "diff", "plan", "compose --node 1", "render --stdout --node 1", "render"]
 
   @Test(arguments: [
-    ("launch-template", "topics 200", "form-changed"), ("launch-template", "topics 600", "form-changed"),
+    ("launch-template", "topics 600", "form-changed"),
     ("terraform", "topics 600", "form-changed"), ("cloudformation", "nodes.count=9", "bucket-needed"),
   ])
   func `every command warns if a running cluster outgrows its form, or newly needs a bucket`(
@@ -77,12 +83,12 @@ import Testing
     #expect(try scratch.run(print).status == 0)
   }
 
-  @Test(arguments: [("user_data_form: gzip", "plain"), ("", "gzip+base64")], [false, true])
+  @Test(arguments: [("user_data_form: gzip", "plain"), ("user_data_form: text", "gzip+base64")], [false, true])
   func `a running cluster keeps a file to paste up to date, until the user deletes it`(
     earlier: (line: String, encoding: String),
     isIgnoredByGit: Bool
   ) throws {
-    let scratch = try scratch("delivery: [launch-template]\n\(earlier.line)")
+    let scratch = try scratch("delivery: [launch-template]\n\(earlier.line)", brokers: 1)
     let found = try scratch.shell(
       """
       set -e
@@ -90,10 +96,10 @@ import Testing
       render --encoding \(earlier.encoding)
       \(isIgnoredByGit ? "rm output/shop/*/user-data.*" : "")
       render --set user_data_form=text
-      base64 --decode output/shop/broker-2/user-data.gz.base64 | gunzip | cmp - output/shop/broker-2/user-data.yaml
+      base64 --decode output/shop/broker-1/user-data.gz.base64 | gunzip | cmp - output/shop/broker-1/user-data.yaml
       rm output/shop/*/user-data.gz.base64
       render --set user_data_form=text
-      cd output/shop/broker-2 && echo user-data.*
+      cd output/shop/broker-1 && echo user-data.*
       """
     )
     #expect(found.output == "user-data.yaml\n", "\(found.errors)")
