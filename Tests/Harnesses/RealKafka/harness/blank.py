@@ -31,9 +31,8 @@ def segments(machine: Machine) -> str:
 
 
 def stop_brokers(machines: list[Machine]) -> None:
-    """Without the manual's `sync`, the power loss that follows can cost whole segments ("What a power loss costs" in docs/recover.md)."""
     for machine in machines:
-        machine.out("kafka-node compose stop broker; sync -f /data")
+        machine.out("kafka-node compose stop broker")
 
 
 def wait_for_voter(machine: Machine) -> None:
@@ -188,16 +187,8 @@ def grown(lab: Lab) -> None:
     checks.records_are_there(lab, added[0], first.records)
 
 
-def encoded_cluster(lab: Lab) -> list[Machine]:
-    for node in lab.profile.nodes:
-        expect_match(node.pasted.decode(), r"docker-compose.yml\n  encoding: gz", "the user-data")
-    return cluster(lab)
-
-
-# Only a file can be encoded, so this pushes the compose file out of the plain text.
-FILLER = settings("user_data_form=text", f"cloud_config={{final_message: {'a' * 2600}}}")
 CLUSTERS = {
-    "zookeeper": ("prod", settings("services=[zookeeper, broker]") + FILLER, encoded_cluster),
+    "zookeeper": ("prod", settings("services=[zookeeper, broker]"), cluster),
     "kraft": ("kraft-prod", settings("release=7.9.8", "services=[controller, broker]"), cluster),
     "elr": ("kraft-prod", settings("services=[controller, broker]"), cluster),
     "secured": ("kraft-prod", settings("release=7.9.8") + secured_options("broker"), secured_cluster),

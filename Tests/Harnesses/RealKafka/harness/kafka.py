@@ -46,9 +46,9 @@ class Client:
         said = self.run("kafka-broker-api-versions", "--bootstrap-server", self.bootstrap)
         return sorted(int(number) for number in re.findall(r"\(id: (\d+) ", said))
 
-    def create_topic(self, topic, partitions, replicas):
-        self.run("kafka-topics", "--bootstrap-server", self.bootstrap, "--create", "--topic", topic,
-                 "--partitions", str(partitions), "--replication-factor", str(replicas))
+    def create_topic(self, topic, partitions, replicas, *settings):
+        self.run("kafka-topics", "--bootstrap-server", self.bootstrap, "--create", "--topic", topic, "--partitions", str(partitions),
+                 "--replication-factor", str(replicas), *(word for setting in settings for word in ("--config", setting)))
 
     def replicas(self, topic):
         """For each partition, its replicas and in-sync replicas."""

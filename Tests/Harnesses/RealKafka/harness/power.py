@@ -1,23 +1,27 @@
-"""Boot scenarios in which nodes lose power during writes, and with it all that Linux has not written."""
+"""Boot scenarios in which nodes lose power, and with it all that Linux has not written."""
 import contextlib
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
-from . import checks, pasted  # noqa: F401
+from . import checks, pasted, storage  # noqa: F401
 from .checks import expect
 from .clusters import start_nodes
 from .faults import wait_until_healthy
 from .kafka import Client, answers
 from .lab import Lab
 from .machine import Failed, Machine
-from .profile import settings
+from .places import sh
 from .runner import scenario
 
 # For how long records stay in the page cache before a power loss or a snapshot.
 UNWRITTEN_SECONDS = 10
 # What docs/recover.md promises.
 MAX_LOST_SECONDS = 35
+# Kafka first applies retention 30 seconds after it has loaded its logs (LogManager).
+RETENTION_SECONDS = 35
+SEGMENT_SECONDS = 20
+TIME_INDEX_ENTRY_BYTES = 12
 
 
 @contextlib.contextmanager
@@ -65,8 +69,8 @@ def expect_equal_replicas(lab: Lab, machines: list[Machine], topic: str) -> None
     lab.note(f"the replicas of {topic} are equal")
 
 
-def lose_power(lab: Lab, machines: list[Machine]) -> int:
-    """Cuts the power of the whole cluster, which must come back unattended. Returns the number of lost records."""
+@scenario("prod-power", "all brokers lose power during writes, and come back unattended without the last seconds", after="prod")
+def lose_unwritten_records(lab: Lab, machines: list[Machine]) -> None:
     client = Client(lab.profile.release, machines[0].node.bootstrap)
     with recording(client, "outage", len(machines)) as acknowledged:
         leave_unwritten(machines)
@@ -76,27 +80,72 @@ def lose_power(lab: Lab, machines: list[Machine]) -> int:
     for machine in machines:
         machine.power_on()
     wait_until_healthy(machines)
-    lost = count_lost(lab, client, "outage", acknowledged, moment)
+    expect(count_lost(lab, client, "outage", acknowledged, moment) > 0, True, "whether the power loss dropped anything")
     expect_equal_replicas(lab, machines, "outage")
-    return lost
 
 
-def lose_unwritten_records(lab: Lab, machines: list[Machine]) -> None:
-    expect(lose_power(lab, machines) > 0, True, "whether the power loss dropped anything")
+def write_slowly(client: Client, topic: str, count: int, prefix: int) -> list[str]:
+    """Writes small batches to every partition. Kafka indexes only every 4 KB, so it has to add the last record when it closes the segment."""
+    values = client.acknowledged(client.produce(topic, count, rate=100, keys=30, prefix=prefix), 300)[0]
+    expect(len(values), count, "the acknowledged records")
+    return values
 
 
-SUMMARY = "all brokers lose power during writes, and come back unattended without the last seconds"
-scenario("quickstart-power", SUMMARY, after="quickstart", fast=True)(lambda lab, machine: lose_unwritten_records(lab, [machine]))
-scenario("prod-power", SUMMARY, after="prod")(lose_unwritten_records)
+def count_damaged_indexes(lab: Lab, machine: Machine, topic: str) -> int:
+    """Counts the partitions whose first segment is closed, and has an empty last entry in its time index. It reads a copy of the volume."""
+    copy = lab.folder / "copy"
+    storage.mount(lab.copy(machine.volumes["data"]).path, copy)
+    try:
+        indexes = [path.read_bytes() for path in copy.glob(f"kafka-data/{topic}-*/{0:020}.timeindex")]
+    finally:
+        sh("umount", copy)
+    # An open index is padded with megabytes of zeros.
+    return sum(len(index) < 4096 and index.endswith(bytes(TIME_INDEX_ENTRY_BYTES)) for index in indexes)
+
+
+def keep_all_records(lab: Lab, machine: Machine, client: Client, topic: str, records: list[str]) -> None:
+    """Cuts the power of a single broker whose time indexes have an unwritten entry."""
+    machine.kill()
+    expect(count_damaged_indexes(lab, machine, topic) > 0, True, "whether the power loss damaged a time index")
+    machine.power_on()
+    wait_until_healthy([machine])
+    time.sleep(RETENTION_SECONDS)
+    newest = write_slowly(client, topic, 60, prefix=9)
+    lost = client.missing(topic, records + newest, until=newest)
+    lab.note(f"{len(lost)} of {len(records)} acknowledged records are lost")
+    expect(len(lost), 0, "the number of lost records")
+
+
+@scenario("quickstart-power", "the broker loses power just after it has rolled its segments, and keeps every acknowledged record", after="quickstart",
+          fast=True)
+def roll_segments(lab: Lab, machine: Machine) -> None:
+    client = Client(lab.profile.release, machine.node.bootstrap)
+    client.create_topic("rolled", 3, 1, f"segment.ms={SEGMENT_SECONDS * 1000}")
+    records = write_slowly(client, "rolled", 500, prefix=0)
+    time.sleep(SEGMENT_SECONDS)
+    # Kafka saves its recovery points every minute. After a power loss, it rebuilds only the indexes of the segments beyond them.
+    flushed = "awk '$1 == \"rolled\" { sum += $3 } END { print sum }' /data/kafka-data/recovery-point-offset-checkpoint"
+    checks.wait_until(lambda: machine.out(flushed) == str(len(records)), 120, lambda: f"recovery points after all records, got {machine.out(flushed)}")
+    machine.write_back()
+    keep_all_records(lab, machine, client, "rolled", records + write_slowly(client, "rolled", 60, prefix=1))
+
+
+@scenario("dev-power", "the node loses power just after `docker stop broker`, and keeps every acknowledged record", after="dev")
+def stop_broker(lab: Lab, machine: Machine) -> None:
+    """Unlike `kafka-node stop`, Docker does not flush the volume."""
+    client = Client(lab.profile.release, machine.node.bootstrap)
+    client.create_topic("stopped", 3, 1)
+    records = write_slowly(client, "stopped", 500, prefix=0)
+    machine.write_back()
+    machine.out("docker stop -t 120 broker")
+    # Kafka skips its recovery only if this mark survives. XFS writes it within 30 seconds; flushing the empty file writes no index.
+    expect(machine.out("sync /data/kafka-data/.kafka_cleanshutdown"), "", "flushing the mark of a clean shutdown")
+    keep_all_records(lab, machine, client, "stopped", records)
 
 
 def start_single(lab: Lab) -> list[Machine]:
+    """Boots the single broker that `init` writes."""
     lab.profile.init_again("--brokers", "1", "--delivery", "launch-template")
     machines = start_nodes(lab)
     wait_until_healthy(machines)
     return machines
-
-
-@scenario("init-power", "the single broker that `init` writes loses power during writes, but no record", profile="orders", options=settings("delivery=[launch-template]"))
-def keep_flushed_records(lab: Lab) -> None:
-    expect(lose_power(lab, start_single(lab)), 0, "the lost records")

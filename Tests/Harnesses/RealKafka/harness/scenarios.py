@@ -1,5 +1,4 @@
 """Boot scenarios with one broker. Chained scenarios share their machine, which saves a boot."""
-import gzip
 import time
 
 from . import checks, container_images, internet, volume
@@ -7,6 +6,7 @@ from .checks import expect, expect_match
 from .kafka import Client
 from .lab import Lab
 from .machine import PATIENCE, Machine
+from .profile import replaced, settings
 from .runner import Skipped, scenario
 
 
@@ -127,8 +127,6 @@ def late_volume(lab, machine):
 @scenario("replaced-instance", "a new instance reuses the volume without formatting it, and keeps the broker id and records", after="late-volume")
 def replaced_instance(lab, machine):
     before = checks.facts(machine)
-    # Kafka relies on Linux to flush records to disk, and a single broker has no other replica.
-    machine.write_back()
     machine.kill()
     machine.new_instance()
     machine.data_first = True
@@ -166,9 +164,9 @@ scenario("kraft-replaced", "KRaft: a new instance on the old volume has the same
 
 # Other operating systems, other user-data encodings, and nodes from earlier releases
 
-@scenario("debian-13", "Debian 13 with its own Compose; KRaft; gzip'd user-data", image="trixie", profile="kraft-dev")
+@scenario("debian-13", "Debian 13 with its own Compose; KRaft", image="trixie", profile="kraft-dev")
 def debian_13(lab):
-    machine = lab.machine(user_data=gzip.compress(lab.profile.nodes[0].user_data, mtime=0))
+    machine = lab.machine()
     machine.attach(lab.volume())
     machine.power_on()
     machine.wait_for_boot()
@@ -177,8 +175,9 @@ def debian_13(lab):
 
 
 @scenario("bare-image", "a node boots without Docker, git or xfsprogs preinstalled, despite a one-minute mirror outage and CRLF user-data with an extra newline",
-          image="bookworm-bare")
+          image="bookworm-bare", options=settings("user_data_form=text", "services=[zookeeper, broker]"))
 def bare_image(lab):
+    expect(lab.profile.nodes[0].pasted[:13], b"#cloud-config", "the start of the user-data")
     pasted = lab.profile.nodes[0].user_data.replace(b"\n", b"\r\n") + b"\r\n"
     machine = lab.machine(user_data=pasted)
     machine.attach(lab.volume())
@@ -202,7 +201,7 @@ def yum(lab: Lab) -> Machine:
     images = [container_images.compose_image(), container_images.compose_image(compose)]
     lab.internet.images |= images[1]
     usual, current = (image[container_images.COMPOSE].digest.encode() for image in images)
-    machine = lab.machine(user_data=lab.profile.nodes[0].user_data.replace(usual, current), cpus=1)
+    machine = lab.machine(user_data=replaced(lab.profile.nodes[0].user_data, usual, current), cpus=1)
     machine.attach(lab.volume())
     machine.power_on()
     machine.wait_for_console("step packages failed: Error: Could not run transaction")
@@ -230,6 +229,8 @@ def upgraded(lab):
     machine.wait_for_console("kafka-node: verify: done")
     machine.wait_for_shell()
     machine.records = checks.write_records(lab, machine)
+    # That release flushes no record.
+    machine.write_back()
     machine.user_data = machine.node.user_data
     return replaced_instance(lab, machine)
 
