@@ -5,6 +5,7 @@ import re
 
 from .kafka import Client
 from .machine import Failed
+from .network import INTERNET, METADATA
 from .places import sh
 
 # The profile's users: one with typical client ACLs, and one with none.
@@ -101,6 +102,17 @@ def refuse(topic, who, client, reason):
     said = client.offer(topic)
     if "producer_send_success" in said or not re.search(reason, said):
         raise Failed(f"expected {who} to be rejected with {reason}: {said[-1500:]}")
+
+
+def refuse_metadata_to_containers(machine):
+    """The lab's metadata service has no hop limit, so only the node's own rule keeps a container from the instance role."""
+    def connects(prefix, address, port, seconds):
+        return machine.run(f"{prefix} timeout {seconds} bash -c ': < /dev/tcp/{address}/{port}'")[0] == 0
+    container = "docker exec -u 0 broker"
+    if not connects("", METADATA, 80, 30) or not connects(container, INTERNET, 443, 30):
+        raise Failed("root on the node must reach the metadata service, and a container the lab's other services")
+    if connects(container, METADATA, 80, 3):
+        raise Failed("the broker's container reached the metadata service")
 
 
 # Commands that an unauthenticated ZooKeeper client must not be able to run, such as reading a user or deleting the controller.

@@ -46,6 +46,7 @@ def launch(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
             machine.wait_for_boot()
             # Three nodes' metrics take a large share of a small host, so each node sends them once more, and then stops.
             user.on_node(machine, "systemctl stop kafka-alarms.timer; kafka-node report")
+        security.refuse_metadata_to_containers(lab.machines[0])
     watched = user.api.aws("cloudwatch describe-alarms --alarm-names kafka-orders-broker-backups", "MetricAlarms[0].Dimensions[0].Value")
     expect(watched, user.api.aws("dlm get-lifecycle-policies", "Policies[].PolicyId"), "the policy of the backup alarm")
     return user
