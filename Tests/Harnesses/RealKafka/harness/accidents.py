@@ -14,6 +14,9 @@ from .places import sh
 from .profile import settings
 from .runner import scenario
 
+COPY = "step start failed: this broker has a copy of its volume"
+LONE_COPY = f"{COPY}, and no other broker responds"
+
 
 def stale_record(lab: Lab, machines: list[Machine]) -> None:
     records = {machine.node.host: machine.address for machine in machines}
@@ -62,17 +65,6 @@ def few_replicas(_: Lab, machines: list[Machine]) -> None:
     machines[0].out("kafka-node tool kafka-topics --delete --topic 'single|pair'")
 
 
-def restored(lab: Lab, machines: list[Machine]) -> None:
-    copies = [lab.copy(machine.volumes["data"]) for machine in machines]
-    for machine, copy in zip(machines, copies, strict=True):
-        machine.kill()
-        machine.new_instance()
-        machine.attach(copy)
-    for machine in machines:
-        machine.power_on()
-    check_records(lab, machines)
-
-
 def restore_by_hand(lab: Lab, machines: list[Machine]) -> None:
     """Follows "Restore with your own tools" in docs/by-hand.md."""
     copies = {machine: lab.copy(machine.volumes["data"]) for machine in machines}
@@ -85,15 +77,28 @@ def restore_by_hand(lab: Lab, machines: list[Machine]) -> None:
     for machine in early:
         machine.attach(copies[machine])
 
-    def has_started(machine: Machine) -> bool:
-        machine.out("grep -s 'has a copy' /run/kafka-node/steps/start && rm /data/.volume-id")
-        return HAS_STARTED in machine.console()
-    late.wait_until(lambda: any(not machine.run("kafka-node verify")[0] for machine in early if has_started(machine)), "the quorum")
-    late.out("systemctl stop kafka-node-boot")
+    # The voters can form a quorum meanwhile. Even then, neither copy may start at its next attempt.
+    for machine in early:
+        machine.wait_for_console(f"{LONE_COPY}(?s:.*){LONE_COPY}|{HAS_STARTED}")
+    for machine in early:
+        expect_match(checks.problems(machine), f"^{LONE_COPY}.* sudo rm /data/.volume-id$", "the status of a copy without peers")
+        expect(machine.out("docker ps -qf name=^broker$"), "", "the broker's container")
+    for machine in early:
+        machine.out("rm /data/.volume-id")
+    late.wait_until(lambda: any(re.search(rf"sees brokers: .*\b{machine.node.id}\b", machine.out("kafka-node status")) for machine in early), "a broker")
+
+    has_controller = "controller" in late.node.services
+    if has_controller:
+        late.out("systemctl stop kafka-node-boot")
     late.attach(copies[late])
-    code, said = late.run(manual.block("docs/by-hand.md", "discard-metadata") + "ls /data/kafka-data/__cluster_metadata-0")
-    expect((code, said.endswith("is a mountpoint\n")), (0, True), f"the status, and whether the metadata is gone ({said[-800:]})")
-    late.wait_until(lambda: sum(map(has_started, machines)) == len(machines), "all brokers")
+    if has_controller:
+        code, said = late.run(manual.block("docs/by-hand.md", "discard-metadata") + "ls /data/kafka-data/__cluster_metadata-0")
+        expect((code, said.endswith("is a mountpoint\n")), (0, True), f"the status, and whether the metadata is gone ({said[-800:]})")
+    late.wait_for_console(f"{COPY}|{HAS_STARTED}")
+    if HAS_STARTED in late.console():
+        lab.note("the last node started by itself")
+    else:
+        late.out("rm /data/.volume-id")
     check_records(lab, machines)
 
 
@@ -117,7 +122,7 @@ def older_snapshot(lab: Lab, machines: list[Machine], is_crash: bool) -> None:
     last.attach(copy)
     last.power_on()
     last.wait_for_console(f"sudo kafka-node elect-leaders|{HAS_STARTED}")
-    expect_match(last.console(), "this broker has a copy of its volume, and would erase the replicas on broker 1 2", "the console")
+    expect_match(last.console(), f"{COPY}, and would erase the replicas on broker 1 2", "the console")
     expect_match(status, r"^\d+ of \d+ partitions have no leader", "the status of another broker")
     code, said = last.run("kafka-node elect-leaders")
     expect(code, 0, f"the election ({said[-800:]})")
@@ -129,10 +134,9 @@ for name in ("zookeeper", "elr"):
     scenario(f"stale-record-{name}", "the status reports a registered broker whose host name resolves to another address", after=after)(stale_record)
     if name == "zookeeper":
         scenario("other-zookeeper", "the status reports a ZooKeeper server that is down on another node", after=after)(other_zookeeper)
-        scenario("restored-zookeeper", "a whole cluster starts from snapshots without a further step", after=after)(restored)
     scenario(f"older-snapshot-{name}", "the broker that stopped last returns with an older snapshot; it waits, and no record is lost",
              after=after)(partial(older_snapshot, is_crash=name == "elr"))
-scenario("restored-by-hand", "a whole cluster is restored in the manual's order", after="blank-elr")(restore_by_hand)
+    scenario(f"restored-{name}", "copies of all volumes wait, and the cluster is restored in the manual's order", after=after)(restore_by_hand)
 
 
 @scenario("full-root", "a broker that crashes on a full root volume starts again once there is space", options=settings("services=[zookeeper, broker]"))
