@@ -35,6 +35,8 @@ class Machine:
         self.folder = lab.folder / f"machine-{slot}-{uuid.uuid4().hex[:6]}"
         self.folder.mkdir()
         self.volumes, self.boots, self.process = {}, 0, None
+        # The target state in an Auto Scaling group, such as InService, if the instance metadata has one.
+        self.lifecycle_state: str | None = None
         self.new_instance()
 
     def new_instance(self, instance_id=None):

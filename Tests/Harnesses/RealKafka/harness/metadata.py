@@ -32,7 +32,9 @@ def categories(instance):
     # Dummy credentials for the instance role. Requests signed with them never leave the test host.
     credentials = {"Code": "Success", "Type": "AWS-HMAC", "AccessKeyId": "boot-test", "SecretAccessKey": "boot-test", "Token": "boot-test",
                    "LastUpdated": "2026-01-01T00:00:00Z", "Expiration": "2099-01-01T00:00:00Z"}
-    return {"ami-id": "ami-0123456789abcdef0", "ami-launch-index": "0", "ami-manifest-path": "(unknown)",
+    # Only an instance that is or was in a group has this (Auto Scaling user guide, "Retrieve the target lifecycle state through instance metadata").
+    group = {"autoscaling": {"target-lifecycle-state": instance.lifecycle_state}} if instance.lifecycle_state else {}
+    return {**group, "ami-id": "ami-0123456789abcdef0", "ami-launch-index": "0", "ami-manifest-path": "(unknown)",
             "block-device-mapping": {"ami": "/dev/xvda", "ebs1": "/dev/sdf", "root": "/dev/xvda"},
             "hostname": host, **({"iam": {"security-credentials": {"boot-test": json.dumps(credentials)}}} if instance.has_role else {}),
             "instance-action": "none", "instance-id": instance.instance_id,

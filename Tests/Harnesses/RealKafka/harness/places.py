@@ -8,8 +8,6 @@ checkout = pathlib.Path(__file__).resolve().parents[4]
 cache = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "kafka-cloud-init"
 report = checkout / ".build" / "boot-test"
 program = pathlib.Path(os.environ.get("PROGRAM") or checkout / ".build" / "debug" / "kafka-cloud-init").absolute()
-# The earlier release from which nodes must be able to upgrade to this checkout's output.
-RELEASED = "a0ca915"
 # The programs of Scripts/unpack-tools.
 tools = checkout / ".build/tools/bin"
 guest = pathlib.Path(__file__).parent / "guest"
@@ -23,13 +21,13 @@ import runtime  # noqa: E402
 has_kafka_runtime = runtime.is_installed()
 
 
-def released_program():
-    """Returns the path of the earlier release's binary, building it in a separate clone if necessary."""
-    clone = checkout / ".build" / "released"
+def released_program(commit):
+    """Returns the path of an earlier release's binary, building it in a separate clone if necessary."""
+    clone = checkout / ".build" / f"released-{commit}"
     program = clone / ".build" / "debug" / "kafka-cloud-init"
     if not program.exists():
         sh("git", "clone", "-q", checkout, clone)
-        sh("git", "-C", clone, "checkout", "-q", RELEASED)
+        sh("git", "-C", clone, "checkout", "-q", commit)
         sh("swift", "build", "--package-path", clone, "--product", program.name)
     return program
 

@@ -16,6 +16,8 @@ from .places import checkout, has_kafka_runtime, program, released_program, sh
 
 
 KAFKA = ("zookeeper", "controller", "broker")
+# The earlier release from which nodes must be able to upgrade to this checkout's output.
+RELEASED = "a0ca915"
 
 # Longer timeouts, by metadata service. Three emulated machines on two cores miss Kafka's two-second default, and then hold
 # elections forever or give up.
@@ -168,7 +170,7 @@ class Profile:
         folder.mkdir(parents=True, exist_ok=True)
         source.write_text("".join(line for line in lines if not line.startswith("draft:")))
         # It accepts /dev/xvdf only on an instance type that runs on Xen.
-        sh(released_program(), "render", source, *self.arguments[1:], *settings("instance.type=m4.large", "instance.memory=8g"), "--output", folder, cwd=checkout)
+        sh(released_program(RELEASED), "render", source, *self.arguments[1:], *settings("instance.type=m4.large", "instance.memory=8g"), "--output", folder, cwd=checkout)
         return self.nodes[0].for_lab((folder / self.name / "broker-1" / "user-data.yaml").read_bytes())
 
     @property
