@@ -182,7 +182,7 @@ import YAML
     let withoutID = Self.own.replacing("cluster_id: 5CBO9xbrF00tFBLXuQO4-A\n", with: "")
     let scratch = try rendered(
       withoutID.replacing("orders.internal", with: "example.internal").replacing("terraform, ", with: "")
-        + "instance: {profile: mine}\ndata: {claim: false}\nuser_data_form: text\n"
+        .replacing("controller, ", with: "") + "instance: {profile: mine}\ndata: {claim: false}\nuser_data_form: text\n"
     )
     let (tree, size) = try template(scratch)
     #expect(size < 51_200)
