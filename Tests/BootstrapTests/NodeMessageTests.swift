@@ -61,7 +61,7 @@ struct NodeMessageTests {
       "a copy without peers", "touch /data/kafka-data/recovery-point-offset-checkpoint; echo kafka > /unreachable",
       "accept_copy", "failed\n"
     ),
-    ("a blank volume, which is no copy", ":", "accept_copy", "failed\nvol01\n"),
+    ("a blank volume, which is not a copy", ":", "accept_copy", "failed\nvol01\n"),
     ("no reply from the other brokers", "mv /brokers /later", "start_without 1 3", "failed\nvol01\n"),
   ])
   func `a broker that is held back is released according to its reason`(

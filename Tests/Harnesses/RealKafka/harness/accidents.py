@@ -96,7 +96,7 @@ def restore_by_hand(lab: Lab, machines: list[Machine]) -> None:
         expect((code, said.endswith("is a mountpoint\n")), (0, True), f"the status, and whether the metadata is gone ({said[-800:]})")
     late.wait_for_console(f"{COPY}|{HAS_STARTED}")
     if HAS_STARTED in late.console():
-        lab.note("the last node started by itself")
+        lab.note("the last node started without the command")
     else:
         late.out("rm /data/.volume-id")
     check_records(lab, machines)
