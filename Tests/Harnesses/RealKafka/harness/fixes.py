@@ -1,5 +1,5 @@
 """A running broker of an earlier release gets the fixes that protect its data from `cluster.sh roll`."""
-from . import checks, power
+from . import checks, power, tutorial
 from .checks import expect, expect_match
 from .connected import ConnectedWorkstation
 from .faults import wait_until_healthy
@@ -7,6 +7,7 @@ from .lab import Lab
 from .machine import Machine
 from .network import REGION
 from .places import released_program
+from .procedures import writing
 from .profile import settings
 from .runner import scenario
 
@@ -54,3 +55,26 @@ def roll_fixes(lab: Lab) -> Machine:
 
 
 scenario("fixes-power", "that broker then keeps its records in a power loss just after it has rolled its segments", after="fixes-rolled")(power.roll_segments)
+
+
+@scenario("fixes-group", "`roll` replaces the brokers of a secured Auto Scaling group of version 0.13 during writes, and its client keeps its login",
+          profile="orders", options=settings("delivery=[launch-template]"))
+def roll_group(lab: Lab) -> ConnectedWorkstation:
+    checks.need_client()
+    user, earlier = ConnectedWorkstation(lab), released_program(WITHOUT_REPAIR)
+    user.shell(f"'{earlier}' init orders --asg --secure --zones {REGION}a,{REGION}b,{REGION}c; '{earlier}' render orders")
+    user.read_files()
+    with user.followed():
+        user.shell("./output/orders/cluster.sh launch; ./output/orders/cluster.sh connect")
+    user.client, user.records = tutorial.client_of(user, "client"), []
+    user.client.create_topic("payments", 6, 3)
+    old = list(lab.machines)
+    expect({protections(machine) for machine in old}, {(False, False)}, "the repair and the flush of the earlier release")
+    with writing(lab, user):
+        user.render()
+        user.read_files()
+        expect_match(user.shell("./output/orders/cluster.sh roll --yes"), "^All brokers are up to date", "the roll")
+    expect([machine for machine in lab.machines if machine in old], [], "the old instances")
+    expect({protections(machine) for machine in lab.machines}, {(True, False)}, "the repair and the flush of the new instances")
+    expect_match(user.shell("./output/orders/cluster.sh roll --dry-run"), "No broker needs a restart or a new instance", "the next roll")
+    return user
