@@ -188,6 +188,11 @@ struct BlankVolumeTests {
     )
   }
 
+  @Test func `elect-leaders stops if a broker is up but does not respond`() throws {
+    let output = try run("elect-leaders 2 3", on: machine(["none 1,2 1"]), after: "rm /brokers")
+    #expect(output == "kafka-node: another broker is up, but did not respond. Run this command again.\n")
+  }
+
   @Test func `elect-leaders takes the step start over from the runner`() throws {
     let report =
       "grep -oE \"stop (kafka-node-boot|broker)$\" /calls; cat /run/kafka-node/steps/{start,verify} 2> /dev/null"

@@ -9,5 +9,5 @@ step_kafka-manager() {
     curl -sSfm 20 -x '' -K - localhost:9000/clusters \
       --data-urlencode "zkHosts=$(docker exec kafka-manager printenv ZK_HOSTS)" \
       -d "name=$CLUSTER&kafkaVersion=2.2.0&securityProtocol=${SECURITY_PROTOCOL-PLAINTEXT}&pollConsumers=true" |
-    grep -oE 'Done!|already exists'
+    grep -oE 'Done!|already exists' || fail "Kafka Manager did not register the cluster. Run: sudo docker logs kafka-manager"
 }
