@@ -27,8 +27,8 @@ share = $(DESTDIR)$(PREFIX)/share
 .PHONY: render test slow-test test-all dist-test boot-test boot-tools release-test metrics-test fault-test full-test aws-test plain test-tools test-build \
   build install dist lint format schema goldens tables kafka-runtime bench pause-bench clean
 
-render: plain ## render the shipped profiles into output/
-	$(plain) render $(profiles)
+render: plain ## render the shipped profiles into output/; NOT_LAUNCHED=1 passes --not-launched
+	$(plain) render $(profiles) $(if $(NOT_LAUNCHED),--not-launched) || { echo 'With make, --not-launched is: make render NOT_LAUNCHED=1' >&2; exit 1; }
 
 # The linters use the core that the build leaves idle while it links or compiles a single module.
 # PROGRAM: the executable that the tests run. The default is the debug build. AS_ROOT=1: run the tests under sudo.

@@ -3,7 +3,6 @@
 # data volume, broker id and host name of its predecessor. The steps are in docs/paste.md.
 cluster: asg
 release: 8.3.0
-draft: true # allows any change until cluster.sh records the launch. Without cluster.sh, delete this line once the brokers run
 nodes:
   count: 3
   host: kafka-{id}.example.internal # `prod` and `kraft-prod` have the same names, so change them to run two of these in one VPC

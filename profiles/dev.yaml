@@ -2,7 +2,6 @@
 # One broker on one instance, for development.
 cluster: dev
 release: 5.3.1
-draft: true # allows any change until cluster.sh records the launch. Without cluster.sh, delete this line once the brokers run
 nodes:
   count: 1
   host: kafka-{id}.example.com # clients must resolve this name; {id} is the broker id

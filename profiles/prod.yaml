@@ -2,7 +2,6 @@
 # Three brokers, one per instance, each in its own Availability Zone.
 cluster: prod
 release: 5.3.1
-draft: true # allows any change until cluster.sh records the launch. Without cluster.sh, delete this line once the brokers run
 nodes:
   count: 3
   host: kafka-{id}.example.internal # clients and other brokers must resolve these names

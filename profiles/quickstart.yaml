@@ -3,7 +3,6 @@
 # mirrors, Docker Hub and github.com. It needs no edit, no DNS record and no IAM role.
 cluster: quickstart
 release: 8.3.0
-draft: true # allows any change. If you paste the user-data, delete this line once the brokers run
 nodes:
   count: 1
   host: kafka-{id} # only the node's own containers use this name

@@ -16,7 +16,7 @@ package struct Pipeline {
     case write
     /// Look at the cluster or at one file. A change that `render` would reject is only a warning.
     case inspect
-    /// Like `inspect`, but the user-data of a new cluster will be pasted, so `delivery` doesn't default to CloudFormation.
+    /// Like `write`, but the user-data of a new cluster will be pasted, so `delivery` doesn't default to CloudFormation.
     case paste
   }
 
@@ -27,6 +27,8 @@ package struct Pipeline {
   package var encoding = Encoding.plain
   /// The ids of the brokers that may move to another zone, as given on the command line.
   package var allowedZoneChanges: [String] = []
+  /// Whether the user says that the cluster of this name was never launched, so that any change is allowed.
+  package var isNotLaunched: (String) -> Bool = { _ in false }
   /// Reads a cluster's output directory, given the cluster's name; nil skips the comparison with the previous render.
   package var loadState: (String) -> PreviousState? = { _ in nil }
 
@@ -72,12 +74,12 @@ package struct Pipeline {
     guard let tree: YAMLNode = profile.tree, let request: ClusterRequest = ClusterRequest(tree, into: &found) else {
       return nil
     }
-    let state: PreviousState? = request.name.flatMap(loadState).map { request.isDraft ? $0.forDraft : $0 }
+    let state: PreviousState? = request.name.flatMap { self.state(of: $0, into: &found) }
     let carryover = carryover(from: state)
     if let cluster: Cluster = request.resolved(with: carryover, into: &found) {
-      return ResolvedProfile(cluster: cluster, state: state, carryover: carryover, isDraft: request.isDraft)
+      return ResolvedProfile(cluster: cluster, state: state, carryover: carryover)
     }
-    if request.isDraft, state?.isLaunched != true, found.all.contains(where: { $0.id == .noZooKeeper }) {
+    if state?.isLaunched != true, found.all.contains(where: { $0.id == .noZooKeeper }) {
       diagnostics.note(
         .draftChange,
         "for a new cluster on this release, start from the profile `kraft-prod` (three brokers) or `kraft-dev` (one)",
@@ -86,12 +88,25 @@ package struct Pipeline {
       )
     }
     // A distant release often rejects settings that the running one needs. The route says when to change them.
-    if let deployment: Deployment = state?.deployment ?? state?.replacedDraft,
+    if let deployment: Deployment = state?.deployment ?? state?.ignoredDeployment,
       let release: Release = tree.mapping?["release"]?.scalar.flatMap({ Release.named($0.text) })
     {
-      UpgradeRoute(from: deployment, toNewer: release)?.report(isDraft: state?.replacedDraft != nil, into: &diagnostics)
+      UpgradeRoute(from: deployment, toNewer: release)?.report(isNotLaunched: state?.isIgnored == true, into: &diagnostics)
     }
     return nil
+  }
+
+  private func state(of name: String, into diagnostics: inout DiagnosticCollector) -> PreviousState? {
+    let state: PreviousState? = loadState(name)
+    guard let state, isNotLaunched(name) else { return state }
+    if !state.isLaunched { return state.ignoringCluster }
+    diagnostics.error(
+      .launchRecorded,
+      "`--not-launched` does not apply to cluster `\(name)`, because \(state.directory) records a launch",
+      at: nil,
+      help: "remove the option. If you have deleted the cluster and its data, move \(state.directory) away"
+    )
+    return state
   }
 
   private func carryover(from state: PreviousState?) -> Carryover {
@@ -123,9 +138,9 @@ package struct Pipeline {
       allowedZoneChanges: allowedZoneChanges,
       into: &changeDiagnostics
     )
-    diagnostics.append(contentsOf: purpose == .write ? changeDiagnostics : changeDiagnostics.asWarnings)
+    diagnostics.append(contentsOf: purpose == .inspect ? changeDiagnostics.asWarnings : changeDiagnostics)
     diagnostics.append(contentsOf: userData.errors)
-    if userData.errors.hasErrors || purpose == .write && state?.isDamaged == true { return nil }
+    if userData.errors.hasErrors || purpose != .inspect && state?.isDamaged == true { return nil }
     if upstream == nil { profile.checkDroppedUpstream(into: &diagnostics) }
 
     let rendering = Rendering(

@@ -21,10 +21,9 @@ package struct Rendering: Sendable {
   /// The files in the output directory that the previous render generated; nil if the directory was not read.
   package let previousFiles: GeneratedFileSet?
   package private(set) var files: [OutputFile] = []
-  /// Whether the files replace those of a draft.
-  package let replacesDraft: Bool
-  /// Whether the profile has `draft: true`.
-  package let isDraft: Bool
+  /// Whether `--not-launched` lets the files replace others.
+  package let ignoresPreviousFiles: Bool
+  package let hasRecordedLaunch: Bool
   let hasOwnGitAttributes: Bool
   let userData: PackedUserData
   let previousUserData: PreviousUserData
@@ -48,8 +47,8 @@ package struct Rendering: Sendable {
     previousUserData = resolved.state?.userData ?? PreviousUserData()
     isRunning = resolved.state?.deployment != nil
     carryover = resolved.carryover
-    replacesDraft = resolved.state?.isDraft == true
-    isDraft = resolved.isDraft
+    ignoresPreviousFiles = resolved.state?.isIgnored == true
+    hasRecordedLaunch = resolved.state?.isLaunched == true
     hasOwnGitAttributes = resolved.state?.hasOwnGitAttributes == true
     lineage = Lineage(
       of: cluster,

@@ -9,7 +9,6 @@ struct ResolvedProfile {
   /// The previous render; nil if it is not compared.
   let state: PreviousState?
   let carryover: Carryover
-  let isDraft: Bool
 
   /// Reports that the cluster uses the name of a built-in profile.
   ///
@@ -33,13 +32,13 @@ struct ResolvedProfile {
 
   /// Reports that the previous render used `--upstream`, for a render that doesn't.
   ///
-  /// The nodes would lose the settings from the upstream compose file, such as retention. A draft may drop them on purpose.
+  /// The nodes would lose the settings from the upstream compose file, such as retention. A cluster that was never launched may drop them on purpose.
   func checkDroppedUpstream(into diagnostics: inout DiagnosticCollector) {
-    let previous: Deployment? = state?.deployment ?? state?.replacedDraft
+    let previous: Deployment? = state?.deployment ?? state?.ignoredDeployment
     guard let name = previous?.manifest.settings["upstream"]?.mapping?["name"]?.scalar?.text else { return }
     diagnostics.append(
       Diagnostic(
-        state?.isDraft == true ? .note : .warning,
+        state?.isIgnored == true ? .note : .warning,
         .upstreamGone,
         "the previous render used `\(name)`; without `--upstream`, the nodes lose that file's settings",
         at: cluster.location,

@@ -39,12 +39,10 @@ extension CommandContext {
     if changed.isEmpty { return nil }
     if inheritSameName(copy.cluster, original.cluster) { return .note }
     let changesNodes = changed.contains { $0.bytewise.hasPrefix("broker") }
-    if original.replacesDraft || !changesNodes || !isPlainCopy(copy.cluster, of: original.cluster, at: path) {
+    if original.ignoresPreviousFiles || !changesNodes || !isPlainCopy(copy.cluster, of: original.cluster, at: path) {
       return changedPaths(of: original).isEmpty ? .warning : .note
     }
-    // A draft skips the checks of a change, so it may not replace files that are certainly the original's.
-    let areFilesItsOwn = original.cluster.nodes.allSatisfy { original.rollout.changes[$0.id]?.action == .nothing }
-    return copy.replacesDraft && areFilesItsOwn ? .error : .warning
+    return .warning
   }
 
   /// Whether one file names both clusters, as with a profile and the overlay that `extends` it.

@@ -22,10 +22,10 @@ extension CommandContext {
   /// Whether any cluster has been rendered here.
   var hasOutput: Bool { (try? names(in: outputPath))?.isEmpty == false }
 
-  /// Notes that a profile that is no draft has no files yet, in case the user has changed `cluster`.
+  /// Notes that a profile has no files yet, in case the user has changed `cluster`.
   mutating func reportNewCluster(_ rendering: Rendering) {
     let directory: String = directory(of: rendering.cluster)
-    guard !rendering.isDraft, kind(at: directory) == nil else { return }
+    guard kind(at: directory) == nil, !invocation.has(.notLaunched), mayBeRenamed(rendering.cluster) else { return }
     diagnostics.note(
       .newCluster,
       "\(directory) does not exist, so this is a new cluster",
@@ -33,6 +33,17 @@ extension CommandContext {
       help:
         "if you have renamed a running cluster, restore its name: under another, its nodes would reject their data volumes"
     )
+  }
+
+  /// A cluster from `init` keeps its id under another name.
+  private func mayBeRenamed(_ cluster: Cluster) -> Bool {
+    guard cluster.hasGeneratedID, let id: String = cluster.explicitClusterID?.value else {
+      return !Cluster.shippedNames.contains(cluster.name)
+    }
+    return ((try? names(in: outputPath)) ?? []).contains { name in
+      let manifest: [UInt8] = (try? readFile("\(outputPath)/\(name)/\(RenderManifest.path)", .regular)) ?? []
+      return String(decoding: manifest, as: UTF8.self).bytewise.contains(id)
+    }
   }
 
   /// Warns if the profile's own repository has the files of this cluster, which the command has not checked against.
@@ -46,7 +57,7 @@ extension CommandContext {
     // The first is the one that counts: a later one is what a command within profiles/ has left.
     guard let other = places.lazy.compactMap({ canonicalPath(of: "\($0)/output/\(rendering.cluster.name)") }).first,
       other != canonicalPath(of: own),
-      !rendering.isDraft || kind(at: "\(other)/\(ClusterScript.launchLogPath)") != nil
+      !invocation.has(.notLaunched) || kind(at: "\(other)/\(ClusterScript.launchLogPath)") != nil
     else { return }
     diagnostics.warning(
       .otherOutput,

@@ -18,7 +18,9 @@ struct CommandContext {
   /// The directory that holds the output directories of all clusters; it may end with a slash.
   let outputPath: String
   var diagnostics: DiagnosticCollector
-  private(set) var pipeline: Pipeline
+  var pipeline: Pipeline
+  /// Whether a terminal is asked about a cluster without a recorded launch.
+  var asksAboutLaunch: Bool = false
   /// The exit status, if the command line is invalid or the input unreadable.
   private var failure: ExitStatus?
 
@@ -35,6 +37,7 @@ struct CommandContext {
     pipeline.encoding = invocation.value(of: .encoding) ?? .plain
     pipeline.allowedZoneChanges =
       invocation.value(of: .allowZoneChange)?.bytewise.split(separator: ",").map(String.init) ?? []
+    pipeline.isNotLaunched = { [isSet = invocation.has(.notLaunched)] _ in isSet }
     pipeline.loadState = { PreviousState(directory: Self.directory(ofCluster: $0, in: outputPath)) }
     failure = diagnostics.hasErrors ? .usage : input.isUnreadable ? .inputOrOutput : nil
     if !projectPath.isEmpty { diagnostics.note(.otherOutput, "using \(outputPath), beside profiles/", at: nil) }
@@ -54,7 +57,13 @@ struct CommandContext {
   /// Renders each cluster, and compares it with its previous output; nil if any cluster can't be rendered.
   mutating func renderings(for purpose: Pipeline.Purpose) -> [Rendering]? {
     pipeline.purpose = purpose
-    let renderings = pipeline.renderings(by: Version.number, into: &diagnostics)
+    var found: DiagnosticCollector = diagnostics
+    var renderings: [Rendering]? = pipeline.renderings(by: Version.number, into: &found)
+    if found.hasErrors, askWhetherLaunched() {
+      renderings = pipeline.renderings(by: Version.number, into: &diagnostics)
+    } else {
+      diagnostics = found
+    }
     for rendering in renderings ?? [] where purpose == .write { checkOverwrites(by: rendering) }
     for rendering in renderings ?? [] { checkForOtherOutput(of: rendering) }
     if purpose != .inspect { checkClusterIDs(of: renderings ?? []) }
@@ -67,7 +76,7 @@ struct CommandContext {
   mutating func renderedNode(for purpose: Pipeline.Purpose) -> (
     rendering: Rendering, nodeGroup: RenderedNodeGroup, node: RenderedNode
   )? {
-    guard let renderings = renderings(for: purpose),
+    guard let renderings = renderings(for: purpose), !hasErrors,
       let id = chosenNode(in: renderings.map(\.cluster), for: purpose)?.id
     else {
       return nil

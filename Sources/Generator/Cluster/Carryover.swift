@@ -121,8 +121,8 @@ extension Carryover {
     package let addresses: [String]
     /// Whether the Terraform state may still have resources in the root module.
     package let wasInRootModule: Bool
-    /// Whether a draft replaces the module, and so keeps only what holds data.
-    package var isDraft: Bool = false
+    /// Whether `--not-launched` replaces the module, and so keeps only what holds data.
+    package var isIgnored: Bool = false
 
     package init(addresses: [String], wasInRootModule: Bool) {
       self.addresses = addresses

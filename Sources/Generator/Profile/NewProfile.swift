@@ -131,12 +131,6 @@ package struct NewProfile: Sendable {
         comment: "`cluster.sh` refuses to run in any other AWS account."
       ),
       Part(key: "release", value: .plain(release)),
-      Part(
-        key: "draft",
-        value: true,
-        comment:
-          "Any change is allowed until `cluster.sh launch`. If you launch another way, delete this line once the brokers run."
-      ),
       Part(key: "nodes", value: nodes, comment: commentOnNodes),
       Part(
         key: "identity",

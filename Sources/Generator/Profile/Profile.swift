@@ -7,8 +7,6 @@ package import Diagnostics
 package struct Profile: Sendable {
   package let cluster: Located<String>
   package let release: Located<String>
-  /// Whether the cluster has not been launched yet, so that any change is allowed.
-  package let isDraft: Located<Bool>
   /// The profile's `cluster_id`, if any.
   package let clusterID: Located<String>?
   /// The cluster ID that Kafka generated, for a cluster that was created in ZooKeeper mode.

@@ -17,6 +17,7 @@ extension ChangeCheck {
   ) -> RolloutPlan {
     switch state.content {
     case .damaged(let errors):
+      if !state.isLaunched { suggestNotLaunched(cluster, state, into: &diagnostics) }
       diagnostics.append(contentsOf: errors)
     case .absent:
       checkMigration(
@@ -25,14 +26,14 @@ extension ChangeCheck {
         help: "restore that directory from git or a backup",
         into: &diagnostics
       )
-    case .draft(let deployment):
+    case .ignored(let deployment):
       checkMigration(
         ofNew: cluster,
-        "the profile is a draft",
-        help: "if the cluster is running, delete `draft: true`",
+        "`--not-launched` says that the cluster is new",
+        help: "if the cluster is running, remove that option",
         into: &diagnostics
       )
-      if let deployment { checkDraft(cluster, composeFiles, over: deployment, into: &diagnostics) }
+      if let deployment { checkReplacement(cluster, composeFiles, over: deployment, into: &diagnostics) }
     case .present(let deployment):
       var found = DiagnosticCollector()
       let after = nodes(of: cluster, composeFiles)
@@ -45,15 +46,7 @@ extension ChangeCheck {
       )
       // Without `cluster.sh`, nothing records that a stage of securing or upgrading is complete.
       if !order.isStagePending && (!state.isLaunched || deployment.stage.isDone) { order.stagePosition = nil }
-      // A `missingEarlierOutput` error includes its own advice.
-      if !state.isLaunched, found.all.contains(where: { $0.severity == .error && $0.id != .missingEarlierOutput }) {
-        diagnostics.note(
-          .neverLaunched,
-          "if cluster `\(cluster.name)` isn't running, add `draft: true` to its profile, which allows any change",
-          at: nil,
-          help: "the profile is compared with the files in \(state.directory), which are taken to be running"
-        )
-      }
+      if !state.isLaunched, found.hasErrors { suggestNotLaunched(cluster, state, into: &diagnostics) }
       let upgradeIDs: [Diagnostic.ID] = [.releaseChange, .releaseJump, .modeChanged]
       found.addNotes(order.route?.remainingSteps ?? [], to: upgradeIDs)
       diagnostics.append(contentsOf: found)
@@ -64,6 +57,19 @@ extension ChangeCheck {
       return order
     }
     return RolloutPlan()
+  }
+
+  private static func suggestNotLaunched(
+    _ cluster: Cluster,
+    _ state: PreviousState,
+    into diagnostics: inout DiagnosticCollector
+  ) {
+    diagnostics.note(
+      .neverLaunched,
+      "if no broker of cluster `\(cluster.name)` has ever run, add `--not-launched`, which allows any change",
+      at: nil,
+      help: "the profile is compared with the files in \(state.directory), which are taken to be running"
+    )
   }
 
   private static func nodes(of cluster: Cluster, _ composeFiles: [Int: YAMLNode]) -> [NodeSnapshot] {
@@ -87,8 +93,8 @@ extension ChangeCheck {
     )
   }
 
-  /// Adds one note if the new files could not simply be rolled out, in case the user pasted the old ones and forgot the key.
-  private static func checkDraft(
+  /// Adds one note if the new files could not simply be rolled out, in case the user pasted the old ones after all.
+  private static func checkReplacement(
     _ cluster: Cluster,
     _ composeFiles: [Int: YAMLNode],
     over deployment: Deployment,
@@ -98,14 +104,14 @@ extension ChangeCheck {
     let order = check(from: deployment, to: nodes(of: cluster, composeFiles), of: cluster, into: &found)
     let error = found.all.first { $0.severity == .error }
     guard error != nil || order.isStagePending || !order.steps.isEmpty else { return }
-    UpgradeRoute(from: deployment, toNewer: cluster.release)?.report(isDraft: true, into: &diagnostics)
+    UpgradeRoute(from: deployment, toNewer: cluster.release)?.report(isNotLaunched: true, into: &diagnostics)
     let consequence: String =
       error.map { "be rejected for a running cluster: \($0.message)" } ?? "need several rollouts for a running cluster"
     diagnostics.note(
       .draftChange,
-      "`draft: true` allows this change, which would \(consequence)",
+      "`--not-launched` allows this change, which would \(consequence)",
       at: error?.location ?? cluster.location,
-      help: "if the cluster is running, don't deploy these files: undo the edit, render, and then delete `draft: true`"
+      help: "if the cluster is running, don't deploy these files: restore the previous ones, and render without that option"
     )
   }
 
@@ -128,7 +134,7 @@ extension ChangeCheck {
       at: cluster.migration?.location ?? (stage.change == .growth ? cluster.nodesLocation : nil) ?? cluster.location,
       help: "apply the stage with `\(script) roll`\(stage.next.isEmpty ? "" : ", which then prints the next step")"
         + (state.isLaunched
-          ? "" : ". If the cluster isn't running, add `draft: true` to the profile to get the final files at once")
+          ? "" : ". If no broker has ever run, add `--not-launched` to get the final files at once")
     )
   }
 }

@@ -9,8 +9,8 @@ package struct PreviousState: Sendable {
     /// Some files can't be read, so changes can't be checked. There is an error for each file.
     case damaged(DiagnosticCollector)
     case present(Deployment)
-    /// The profile is a draft, so the files are replaced whatever they say. The value is nil if they can't be read.
-    case draft(Deployment?)
+    /// The user says that the files were never launched, so they are replaced. The value is nil if they can't be read.
+    case ignored(Deployment?)
   }
 
   /// The directory's path, as shown to the user.
@@ -24,32 +24,29 @@ package struct PreviousState: Sendable {
   /// Whether the user has put a `.gitattributes` there, which `render` then leaves alone.
   package let hasOwnGitAttributes: Bool
 
-  /// The state that a profile with `draft: true` is rendered over.
-  ///
-  /// A launch ends the draft.
-  package var forDraft: PreviousState {
-    if isLaunched { return self }
+  /// The state that `--not-launched` renders over.
+  package var ignoringCluster: PreviousState {
     var state = self
     state.carryover = .none
     // The user's own configuration may have applied the module, which leaves no trace in the directory.
     state.carryover.terraform = carryover.terraform
-    state.carryover.terraform?.isDraft = true
+    state.carryover.terraform?.isIgnored = true
     if case .absent = content { return state }
-    state.content = .draft(deployment)
+    state.content = .ignored(deployment)
     return state
   }
 
-  package var isDraft: Bool {
-    if case .draft = content { true } else { false }
+  package var isIgnored: Bool {
+    if case .ignored = content { true } else { false }
   }
 
   package var isDamaged: Bool {
     if case .damaged = content { true } else { false }
   }
 
-  /// The nodes of the files that a draft replaces, if any.
-  package var replacedDraft: Deployment? {
-    if case .draft(let deployment) = content { deployment } else { nil }
+  /// The nodes of the files that `--not-launched` replaces, if any.
+  package var ignoredDeployment: Deployment? {
+    if case .ignored(let deployment) = content { deployment } else { nil }
   }
 
   /// The nodes that are taken to be running, if any.

@@ -70,8 +70,8 @@ extension Rendering {
     hasOwnGitAttributes ? [] : [OutputFile(GitAttributes.path) { GitAttributes.bytes }]
   }
 
-  /// The large files that a draft need not commit.
-  package static let optionalPathsOfDraft: [String] = [ClusterScript.path, "index.html"]
+  /// The large files that need not be committed before a launch.
+  package static let optionalPaths: [String] = [ClusterScript.path, "index.html"]
 
   /// Input files for the AWS CLI, Terraform and CloudFormation.
   private var awsFiles: [OutputFile] {

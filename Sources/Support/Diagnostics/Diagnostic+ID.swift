@@ -91,6 +91,7 @@ extension Diagnostic.ID {
   package static let dockerSettings: Self = .init("docker-settings")
   package static let notOnNode: Self = .init("not-on-node")
   package static let draftChange: Self = .init("draft-change")
+  package static let launchRecorded: Self = .init("launch-recorded")
   package static let duplicateCluster: Self = .init("duplicate-cluster")
   package static let emptyReplacement: Self = .init("empty-replacement")
   package static let extendsLoop: Self = .init("extends-loop")

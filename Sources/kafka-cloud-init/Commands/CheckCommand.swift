@@ -17,7 +17,7 @@ enum CheckCommand {
       If `DIR/CLUSTER/` contains earlier output, `check` compares it with the profile. It lists all steps of an upgrade \
       with the cluster's position, and rejects changes that would destroy the cluster.
       """,
-    options: [.output, .upstream, .set, .allowZoneChange, .strict, .json]
+    options: [.output, .upstream, .set, .allowZoneChange, .notLaunched, .strict, .json]
   )
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {

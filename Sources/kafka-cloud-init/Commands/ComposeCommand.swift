@@ -7,7 +7,7 @@ enum ComposeCommand {
     "compose",
     operand: .profile,
     "Print the compose file of a node",
-    options: [.node, .output, .upstream, .set],
+    options: [.node, .output, .upstream, .set, .notLaunched],
     examples: [Example("compose prod --node 2", "Print the compose file of broker 2")]
   )
 

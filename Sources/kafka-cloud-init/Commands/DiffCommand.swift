@@ -13,7 +13,7 @@ enum DiffCommand {
       Shows each change once, with gzip and base64 decoded. Then lists what each node needs (no action, a restart or a new \
       instance), and the commands to run.
       """,
-    options: [.output, .delivery, .upstream, .set, .allowZoneChange, .json]
+    options: [.output, .delivery, .upstream, .set, .allowZoneChange, .notLaunched, .json]
   )
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
@@ -25,9 +25,9 @@ enum DiffCommand {
     var isSame = true
     for rendering in renderings {
       var files: [FileChange] = try run.changes(of: rendering)
-      if invocation.has(.check) && rendering.replacesDraft {
+      if invocation.has(.check) && !rendering.hasRecordedLaunch {
         files.removeAll {
-          if case .new = $0.content { Rendering.optionalPathsOfDraft.contains($0.path) } else { false }
+          if case .new = $0.content { Rendering.optionalPaths.contains($0.path) } else { false }
         }
       }
       if !files.isEmpty { isSame = false }

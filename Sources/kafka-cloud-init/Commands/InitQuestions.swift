@@ -25,7 +25,7 @@ struct InitQuestions {
   /// Prompts only if standard input and standard error are terminals.
   init(_ invocation: Invocation) {
     self.invocation = invocation
-    isAsking = isatty(STDIN_FILENO) == 1 && isatty(STDERR_FILENO) == 1
+    isAsking = isInteractive
   }
 
   /// The cluster name or profile path, from the operand or a prompt.

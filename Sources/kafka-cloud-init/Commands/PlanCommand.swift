@@ -9,7 +9,7 @@ enum PlanCommand {
     "Summarize the cluster",
     details:
       "Shows the bootstrap servers, ports, storage capacity, throughput and monthly cost, and each node's zone, services, heap sizes and user-data size.",
-    options: [.output, .rate, .svg, .upstream, .set, .json],
+    options: [.output, .rate, .svg, .upstream, .set, .notLaunched, .json],
     rules: [.excludes(.svg, .json)],
     examples: [
       Example("plan prod", "Summarize `profiles/prod.yaml`"),

@@ -22,17 +22,17 @@ enum RenderCommand {
       Writes each node's user-data (to paste into an EC2 launch template), compose file and launch template to \
       `DIR/CLUSTER/`.
 
-      With `draft: true`, the files depend on the profile alone, until a launch is recorded. Otherwise they also depend on \
-      the files already in that directory, which are taken to be running: `render` keeps the defaults and resources that \
-      they had, lists the action that each node needs, rejects a change that would destroy the cluster, and writes a change \
-      that needs several rollouts one stage at a time. With `--stdout`, such a change only gets a warning, so add `--strict`: \
-      then any warning fails, and nothing is written or printed.
+      The files already in that directory are taken to be running, also with `--stdout`: `render` keeps the defaults and \
+      resources that they had, lists the action that each node needs, rejects a change that would destroy the cluster, and \
+      writes a change that needs several rollouts one stage at a time. With `--not-launched`, the files depend on the profile \
+      alone. A terminal asks instead of rejecting, unless a launch is recorded.
 
       `--stdout` prints only the user-data. If pasted nodes also need a bundle that the output directory lacks, the command \
       fails: render the files first, and upload the bundle.
       """,
     options: [
-      .output, .node, .stdout, .encoding, .delivery, .upstream, .set, .allowZoneChange, .check, .strict, .json,
+      .output, .node, .stdout, .encoding, .delivery, .upstream, .set, .allowZoneChange, .notLaunched, .check, .strict,
+      .json,
     ],
     rules: [.needs(.node, .stdout), .excludes(.stdout, .check), .excludes(.stdout, .json)],
     examples: [
@@ -47,12 +47,13 @@ enum RenderCommand {
     if invocation.has(.check) { return try DiffCommand.run(invocation) }
     if invocation.has(.stdout) { return try renderOne(invocation) }
     var run = CommandContext(invocation)
+    run.asksAboutLaunch = true
     var output = OutputDirectory(run.outputPath)
     // Hold the lock before reading, even in a new directory. Errors in the profile are reported before a failure to create it.
     var failure: FileError?
     do { try output.create() } catch { failure = error }
     let result: [Rendering]? = run.renderings(for: .write)
-    run.diagnostics.removeRoutesOfDrafts()
+    run.diagnostics.removeRoutesOfNewClusters()
     guard let renderings: [Rendering] = result, run.status == .success else { return run.finish() }
     if let failure { throw failure }
     // Write every cluster to a staging directory before replacing any output. If a write fails, all output directories stay unchanged.
@@ -131,6 +132,7 @@ enum RenderCommand {
 
   private static func renderOne(_ invocation: Invocation) throws(FileError) -> ExitStatus {
     var run = CommandContext(invocation)
+    run.asksAboutLaunch = true
     guard let (rendering, nodeGroup, _) = run.renderedNode(for: .paste),
       rendering.checkBundleForPrinting(into: &run.diagnostics)
     else { return run.finish() }

@@ -209,13 +209,8 @@ struct Input {
       )
       return nil
     }
-    guard var base = self.document(lowerPath, extendedBy: upper + [path], at: lower.location, into: &diagnostics) else {
+    guard let base = self.document(lowerPath, extendedBy: upper + [path], at: lower.location, into: &diagnostics) else {
       return nil
-    }
-    // `draft` is not inherited: the base profile can't know whether this cluster runs.
-    if var settings = base.mapping {
-      settings["draft"] = nil
-      base = base.withContent(.mapping(settings))
     }
     bases.append((base, lower.location))
     return base.extended(by: YAMLNode(.mapping(mapping), location: document.location))

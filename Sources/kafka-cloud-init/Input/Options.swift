@@ -35,6 +35,11 @@ extension Option {
 
   static let node = Option("node", value: Value("ID", .node), "Broker id of the node to print, if there are several")
 
+  static let notLaunched: Option = Option(
+    "not-launched",
+    "Allow any change, because no broker has ever run from the files in the output directory"
+  )
+
   static let output = Option(
     "output",
     short: "o",

@@ -17,7 +17,6 @@ package struct ClusterRequest {
 
   /// The cluster's name; nil if it is missing or invalid.
   package var name: String? { profile.invalidKeys.isDisjoint(with: ["cluster"]) ? profile.cluster.value : nil }
-  package var isDraft: Bool { profile.isDraft.value }
 
   /// Reads a profile, or returns nil if the document isn't a mapping.
   package init?(_ document: YAMLNode, into diagnostics: inout DiagnosticCollector) {

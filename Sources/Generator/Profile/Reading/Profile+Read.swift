@@ -39,10 +39,11 @@ extension Reader {
       ?? standard
     let services = trackingErrors(forKey: "services") { $0.services(in: top) }
     let data = trackingErrors(forKey: "data") { $0.dataVolume(in: top) }
+    // Stored profiles have this key, which has no effect.
+    _ = trackingErrors(forKey: "draft") { $0.boolean("draft", in: top) }
     return Profile(
       cluster: cluster ?? Located("cluster"),
       release: release ?? Located(""),
-      isDraft: trackingErrors(forKey: "draft") { $0.booleanOrDefault("draft", in: top) },
       clusterID: trackingErrors(forKey: "cluster_id") { $0.text("cluster_id", in: top) },
       kafkaClusterID: trackingErrors(forKey: "kafka_cluster_id") { $0.text("kafka_cluster_id", in: top) },
       migration: trackingErrors(forKey: "migration") { $0.choice("migration", in: top, as: MigrationStage.self) },

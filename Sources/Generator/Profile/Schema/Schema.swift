@@ -42,12 +42,8 @@ package enum Schema {
     Key(
       "draft",
       .boolean,
-      default: "false",
       example: "true",
-      description: """
-        `true` says that the cluster is not launched yet, so that any change is allowed; see \
-        [drafts](change.md#drafts). It is not inherited through `extends`
-        """
+      description: "has no effect; see [before the launch](change.md#before-the-launch)"
     ),
     Key(
       "cluster_id",

@@ -12,7 +12,7 @@ extension Schema {
       example: "{heap: 1g}",
       description: """
         settings of a service. If any service is listed without settings, only the listed services run. Otherwise the \
-        services of the previous render run too, or the default ones if the profile is a draft or has no output directory
+        services of the previous render run too, or the default ones with `--not-launched` or without an output directory
         """
     ),
     isEmptyAllowed: false

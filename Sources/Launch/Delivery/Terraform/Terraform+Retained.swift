@@ -31,8 +31,8 @@ extension Terraform {
     let had =
       (cluster.claimsVolumes ? [] : cluster.nodes.map { volumeAddress($0.id) })
       + (cluster.security?.kmsKey == nil ? [] : [caKeyAddress])
-      + (before?.isDraft != false && cluster.createsIAMRoles && !cluster.hasGeneratedID ? roles : [])
-    let kept = (before?.addresses ?? []).filter { isRetained($0) || before?.isDraft == false && roles.contains($0) }
+      + (before?.isIgnored != false && cluster.createsIAMRoles && !cluster.hasGeneratedID ? roles : [])
+    let kept = (before?.addresses ?? []).filter { isRetained($0) || before?.isIgnored == false && roles.contains($0) }
     return had + kept.filter { !had.contains($0) }
   }
 

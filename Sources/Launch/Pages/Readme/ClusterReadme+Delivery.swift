@@ -154,8 +154,7 @@ extension ClusterReadme {
       }
       ```
 
-      \(cluster.security?.parameter == nil ? "" : "Run `./cluster.sh authority` during the apply, because the nodes wait for the certificate authority. ")\
-      \(PasteSteps.endOfDraft)
+      \(cluster.security?.parameter == nil ? "" : "Run `./cluster.sh authority` during the apply, because the nodes wait for the certificate authority.")
       """
   }
 }

@@ -31,7 +31,7 @@ extension ClusterReadme {
     numbered([
       "Open CloudFormation › Create stack › Upload a template file, and choose `DIRECTORY/cloudformation.yaml`.",
       "Name the stack `\(cluster.stackName)`, choose the VPC and subnets, and acknowledge that it creates IAM resources.",
-      caStep(cluster), "Wait for `CREATE_COMPLETE`.", PasteSteps.endOfDraft,
+      caStep(cluster), "Wait for `CREATE_COMPLETE`.",
     ])
   }
 

@@ -31,7 +31,7 @@ extension PasteSteps {
     return """
       ## What prepare creates
 
-      To use your own tools instead, create the following resources, and tag them with \(ClusterReadme.describe(Tag.identity(of: cluster))). \(Self.endOfDraft)
+      To use your own tools instead, create the following resources, and tag them with \(ClusterReadme.describe(Tag.identity(of: cluster))).
 
       \(table)
       """

@@ -16,11 +16,6 @@ struct PasteSteps {
   /// The encoding of each node's user-data.
   let encodings: [Encoding]
 
-  /// The last step of every way to launch without `cluster.sh`.
-  static let endOfDraft: String =
-    "Once the brokers run, delete the line `draft: true` from the profile, if it is there. "
-    + "From then on, `render` rejects changes that would destroy the cluster."
-
   /// Nil if a stack or module launches the cluster.
   var text: String? {
     switch cluster.route {
@@ -137,7 +132,7 @@ struct PasteSteps {
       cluster.scriptWritesDNSRecords ? "writes the DNS records that the brokers wait for" : nil,
       cluster.backupDays != nil && !cluster.claimsVolumes ? "tags the data volumes for backup" : nil,
       cluster.alarmReceiver == nil ? nil : "creates the alarms",
-      "records the launch, so that `render` rejects changes that would destroy the cluster, even with `draft: true`",
+      "records the launch, so that `render` refuses `--not-launched`",
     ]
     let formatting =
       cluster.data.format == .never ? " Each node waits until you run `sudo kafka-node format` on it." : ""
@@ -167,7 +162,7 @@ struct PasteSteps {
 
           sudo kafka-node status
 
-      The broker is ready when the second line is `healthy`. Otherwise see \(Procedure.troubleshooting.citation). \(Self.endOfDraft)
+      The broker is ready when the second line is `healthy`. Otherwise see \(Procedure.troubleshooting.citation).
       """
     return ("Check", text)
   }

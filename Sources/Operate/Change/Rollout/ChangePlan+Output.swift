@@ -92,13 +92,13 @@ extension ChangePlan {
 
 extension DiagnosticCollector {
   /// Removes the upgrade routes of clusters that have not been launched.
-  package mutating func removeRoutesOfDrafts() {
-    remove { $0.id == .upgradeRoute && $0.help?.bytewise.hasPrefix(UpgradeRoute.draftAdvice) == true }
+  package mutating func removeRoutesOfNewClusters() {
+    remove { $0.id == .upgradeRoute && $0.help?.bytewise.hasPrefix(UpgradeRoute.newClusterAdvice) == true }
   }
 
   /// Removes the steps from the warnings, for a command that prints them as part of the plan.
   ///
-  /// A rejected change and a draft have no plan, so their steps stay.
+  /// A change has no plan if it is rejected, or if `--not-launched` allows it, so its steps stay.
   package mutating func removeSteps() {
     if hasErrors || all.contains(where: { $0.id == .draftChange }) { return }
     removeNotes { $0.message.bytewise.hasPrefix(ChangePlan.stepLabel) }

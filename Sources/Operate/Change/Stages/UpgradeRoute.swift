@@ -80,11 +80,11 @@ package struct UpgradeRoute: Sendable {
 
   static let noWayBack: String = "Once one broker runs the new release, you can't downgrade"
 
-  static let draftAdvice: String =
-    "a new cluster needs none of these steps. For a running one, keep or restore its files, delete `draft: true`, and "
+  static let newClusterAdvice: String =
+    "a new cluster needs none of these steps. For a running one, keep or restore its files, remove `--not-launched`, and "
 
   /// Adds a note that lists the steps, unless the cluster has passed all that it can be seen to pass.
-  package func report(isDraft: Bool = false, into diagnostics: inout DiagnosticCollector) {
+  package func report(isNotLaunched: Bool = false, into diagnostics: inout DiagnosticCollector) {
     guard let current = currentIndex, let end = steps.last?.goal.release else { return }
     let notes = steps.enumerated().flatMap { index, step in
       let label = "\(ChangePlan.stepLabel)\(index + 1)"
@@ -99,7 +99,7 @@ package struct UpgradeRoute: Sendable {
         .upgradeRoute,
         "\(before.directory) is at step \(current + 1) of \(steps.count) of the upgrade from release \(origin.version) to \(end.text)",
         at: nil,
-        help: (isDraft ? Self.draftAdvice : "")
+        help: (isNotLaunched ? Self.newClusterAdvice : "")
           + "make one edit at a time. After each, run `render` and then `\(before.script) roll`"
           + (target.number < end ? ". Steps beyond release \(target.version) can wait" : ""),
         notes: notes.map { Diagnostic.Note($0, at: nil) }

@@ -64,7 +64,7 @@ package struct Lineage: Sendable {
   ///   - files: its files.
   ///   - stage: the stage of the new files.
   ///   - abandonsUpgrade: whether the files go back to a release that can't read what the previous one writes.
-  ///   - previous: the previous render; nil for a new cluster and for a draft.
+  ///   - previous: the previous render; nil for a new cluster and with `--not-launched`.
   package init(
     of cluster: Cluster,
     files: () -> Files,

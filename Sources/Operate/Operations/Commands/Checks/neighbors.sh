@@ -12,7 +12,7 @@ check_id_unused() {
   if has_volumes_or_instances || [ "$RESTORE_VOLUMES" ]; then return; fi
   others=$(clusters_with_id kafka-cluster-id)
   [ -z "$others" ] || fail "the cluster $others already has the ID $CLUSTER_ID, so nothing was changed. If you have renamed that cluster," \
-    "restore its name. If this profile is a copy, set cluster_id: $(openssl rand -hex 4)QAC$(openssl rand -hex 5)A and draft: true in it, and render again."
+    "restore its name. If this profile is a copy, set cluster_id: $(openssl rand -hex 4)QAC$(openssl rand -hex 5)A in it, and render with --not-launched."
 }
 
 # plan_dependent_backups CONSEQUENCE: a backup policy selects volumes by the ID, so it may be the only one of a cluster with the same ID.

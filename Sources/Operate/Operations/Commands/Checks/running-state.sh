@@ -81,8 +81,8 @@ is_kafka_stopped() {
 
 # refuse_files STATE SUBJECT
 refuse_files() {
-  local advice="Get the output directory that was last deployed, from git or from the person who deployed it. If the profile has draft: true,"
-  advice+=" delete that line. Then render over that directory. If it is lost, see \"The output directory is lost\" in docs/recover.md."
+  local advice="Get the output directory that was last deployed, from git or from the person who deployed it. Then render over that directory,"
+  advice+=" without --not-launched. If it is lost, see \"The output directory is lost\" in docs/recover.md."
   print_fitting_commit "$1"
   fail "$2 $(describe_mismatch "$1"), and render has not checked that change. Nothing was changed. $advice"
 }

@@ -262,7 +262,7 @@ remember_classification() {
   esac
 }
 
-# A draft may have added brokers since its volumes were prepared. Prints nothing unless a complete history accounts for every volume.
+# The profile may have added brokers since its volumes were prepared. Prints nothing unless a complete history accounts for every volume.
 brokers_that_had_volumes() {
   if ! has_complete_history || [[ -z $(recorded volume) || $(stray_volumes) ]]; then return; fi
   load_snapshots

@@ -1,7 +1,7 @@
 # Records the cluster's history in the output directory.
-# The file launched-in ends a draft. So until an instance has run, `prepare` keeps the history in prepared-in.
+# `render` refuses --not-launched once the file launched-in exists. So until an instance has run, `prepare` keeps the history in prepared-in.
 history_file() {
-  if [ ! -e launched-in ] && command_has draft=kept && ! is_launched; then echo prepared-in; else echo launched-in; fi
+  if [ ! -e launched-in ] && command_has launch=no && ! is_launched; then echo prepared-in; else echo launched-in; fi
 }
 
 # remember LINE: adds LINE to the history. While a command is still planning, the line waits for the plan's approval.

@@ -6,25 +6,25 @@
 #   restoring   whether it accepts an interrupted restore
 #   files       whether the rendered files must fit the running cluster; the other commands deploy nothing, or replace all data
 #   id          whether it adds a new cluster_id to the cluster's resources
-#   draft       whether a cluster that has not run stays a draft
+#   launch      whether it records a launch for a cluster that has not run
 COMMAND_NEEDS='
-launch     own,found,disputed         pasted,similar         no   no   checked  added  ended
-roll       own,found,disputed         pasted,similar         no   no   checked  added  ended
-prepare    own,found,pasted,disputed  similar,unused         no   no   checked  -      kept
-authority  own,found,disputed         pasted,similar,unused  no   no   checked  -      ended
-move       own,found,disputed         pasted,similar         no   no   checked  -      ended
-relocate   own,found,disputed         pasted,similar         no   no   checked  -      ended
-renew      own,found,disputed         pasted,similar         no   no   checked  -      ended
-replace    own,found,disputed         pasted,similar         no   no   checked  -      ended
-topics     own,found,disputed         pasted,similar         no   no   checked  -      ended
-start      own,found,disputed         pasted,similar         yes  no   -        -      ended
-stop       own,found,disputed         pasted,similar         yes  no   -        -      ended
-restore    own,found                  -                      no   yes  -        -      ended
-delete     own                        -                      yes  yes  -        -      kept'
+launch     own,found,disputed         pasted,similar         no   no   checked  added  yes
+roll       own,found,disputed         pasted,similar         no   no   checked  added  yes
+prepare    own,found,pasted,disputed  similar,unused         no   no   checked  -      no
+authority  own,found,disputed         pasted,similar,unused  no   no   checked  -      yes
+move       own,found,disputed         pasted,similar         no   no   checked  -      yes
+relocate   own,found,disputed         pasted,similar         no   no   checked  -      yes
+renew      own,found,disputed         pasted,similar         no   no   checked  -      yes
+replace    own,found,disputed         pasted,similar         no   no   checked  -      yes
+topics     own,found,disputed         pasted,similar         no   no   checked  -      yes
+start      own,found,disputed         pasted,similar         yes  no   -        -      yes
+stop       own,found,disputed         pasted,similar         yes  no   -        -      yes
+restore    own,found                  -                      no   yes  -        -      yes
+delete     own                        -                      yes  yes  -        -      no'
 
 # command_has COLUMN=VALUE
 command_has() {
-  [[ ,$(select_rows 'command trusts unattended stopped restoring files id draft' "${1%=*}" "command=$name" <<< "$COMMAND_NEEDS"), = *",${1#*=},"* ]]
+  [[ ,$(select_rows 'command trusts unattended stopped restoring files id launch' "${1%=*}" "command=$name" <<< "$COMMAND_NEEDS"), = *",${1#*=},"* ]]
 }
 
 # Loads the AWS resources before a command changes them, and verifies that they belong to this cluster.

@@ -106,7 +106,7 @@ find_security_group() {
   refuse_unrelated 'security group' "kafka-$CLUSTER"
 }
 
-# The history also has the groups in a draft's earlier VPCs. One that the profile now lists is the user's.
+# The history also has the groups in VPCs that were only prepared. One that the profile now lists is the user's.
 plan_security_group_removal() {
   local earlier group users
   security_group=$(find_security_group)

@@ -68,7 +68,7 @@ plan_key_deletion() {
   own_ca_keys+=" $1"
 }
 
-# Deletes the parameter last, because a rerun needs it to find the KMS key. The policy of a draft without `security` allows none of this.
+# Deletes the parameter last, because a rerun needs it to find the KMS key. The policy of a profile without `security` allows none of this.
 delete_ca() {
   local key parameter
   if is_planned delete "$KEY_ALIAS"; then

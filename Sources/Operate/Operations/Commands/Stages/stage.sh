@@ -81,5 +81,5 @@ run_stage_step() {
 check_stage_prepared() {
   if ! is_changing_quorum; then return; fi
   is_stage prepared || fail "the rendered files are a stage that only $self roll can start: $STAGE_PURPOSE. To repair the cluster" \
-    "first, check out the previous profile and output directory. If the cluster was never launched, add draft: true to the profile and render again."
+    "first, check out the previous profile and output directory. If the cluster was never launched, render with --not-launched."
 }
