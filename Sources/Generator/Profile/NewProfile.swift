@@ -26,7 +26,7 @@ package struct NewProfile: Sendable {
   package var vpc: String?
   /// The subnet ids, one per zone in the order of `zones`.
   package var subnets: [String] = []
-  /// The CIDR blocks that clients connect from.
+  /// The sources that clients connect from.
   package var clients: [String] = []
   /// The CIDR blocks that administrators connect from.
   package var administrators: [String] = []
@@ -36,7 +36,7 @@ package struct NewProfile: Sendable {
   package var hostedZone: String?
   /// Whether to write the cheapest cluster that works: a small instance, small volumes, only Kafka, and no backups.
   package var isForDevelopment = false
-  /// The services that run although the profile doesn't list them, for a comment.
+  /// The services that run if the profile lists none.
   package var defaultServices: [String] = []
 
   package init(cluster: String, clusterID: String, release: String, brokers: Int, host: String) {
@@ -72,7 +72,7 @@ package struct NewProfile: Sendable {
   }
 
   private var commentOnServices: String {
-    if defaultServices.isEmpty { return "" }
+    if defaultServices.isEmpty || isSecured { return "" }
     return """
       # By default, the cluster runs \(formattedList(defaultServices)).
       # To run fewer, list those that should stay under `services`; see docs/services.md.
@@ -322,26 +322,15 @@ package struct NewProfile: Sendable {
     return properties
   }
 
-  /// The `services` section of a new profile, which sets acks=all for REST Proxy and ksqlDB.
-  ///
-  /// The section is needed only before Kafka 3.0, which made acks=all the producer default (KIP-679). A secured profile
-  /// omits the section, because it doesn't run these two services.
+  /// A secured profile lists its services, because the default ones include Schema Registry, which has no ACLs.
   private var services: Part {
-    guard brokers > 1, !isSecured, let release = Release.named(release), release.number < Version(7, 0, 0) else {
-      return Part(key: "services", value: nil)
-    }
-    func settings(_ variable: String) -> YAMLNode { (["environment": [variable: "all"]] as YAMLNode).inFlow }
-    let ksql = release.number < Version(5, 5, 0) ? "ksql-server" : "ksqldb-server"
-    let services = Mapping([
-      .init(key: "rest-proxy", value: settings("KAFKA_REST_PRODUCER_ACKS")),
-      // Use this variable instead of `KSQL_KSQL_STREAMS_PRODUCER_ACKS`, which doesn't apply to INSERT statements
-      // (getProducerClientConfigProps of github.com/confluentinc/ksql).
-      .init(key: ksql, value: settings("KSQL_KSQL_STREAMS_ACKS")),
-    ])
-    return Part(
+    Part(
       key: "services",
-      value: YAMLNode(.mapping(services)),
-      comment: "acks=all, so that records written through these services survive the loss of a broker."
+      value: isSecured ? list(defaultServices.filter { !["schema-registry", "rest-proxy"].contains($0) }) : nil,
+      comment: """
+        You can add schema-registry, but then every user can delete any schema, even a removed one for up to 90 days.
+        # With rest-proxy, anyone who can reach its port can read and write every topic. See docs/secure.md.
+        """
     )
   }
 

@@ -37,7 +37,7 @@ extension Option {
   static let vpc = Option("vpc", value: Value("ID"), "VPC for the new security group")
   static let subnets = Option("subnets", value: Value("IDS"), "Subnet ids, one per zone, in the order of `--zones`")
   static let securityGroups = Option("security-groups", value: Value("IDS"), "Ids of existing security groups")
-  static let clients = Option("clients", value: Value("RANGES"), "CIDR blocks that clients connect from")
+  static let clients = Option("clients", value: Value("SOURCES"), "CIDR blocks, security groups or prefix lists that clients connect from, or `vpc`")
   static let administrators = Option(
     "administrators",
     value: Value("RANGES"),
@@ -50,8 +50,13 @@ extension Option {
   )
   static let secure = Option(
     "secure",
-    "Secure the cluster with TLS, passwords and ACLs",
+    "Secure the cluster with TLS, passwords and ACLs; the default, except with `--dev`",
     synonyms: ["tls", "ssl", "sasl", "auth", "security"]
+  )
+  static let noSecure: Option = Option(
+    "no-secure",
+    "Leave out TLS, passwords and ACLs, so that every client of `--clients` can read and delete everything",
+    synonyms: ["insecure", "plaintext", "unsecured"]
   )
   static let users = Option(
     "users",

@@ -25,11 +25,12 @@ enum InitCommand {
       """,
     options: [
       .dev, .brokers, .release, .host, .zones, .address, .instanceType, .volumeSize, .delivery, .asg, .vpc, .subnets,
-      .securityGroups, .clients, .administrators, .secure, .users, .email, .hostedZone, .keyName,
+      .securityGroups, .clients, .administrators, .secure, .noSecure, .users, .email, .hostedZone, .keyName,
       .clusterID, .account,
     ],
     rules: [
       .excludes(.address, .hostedZone), .excludes(.address, .asg), .excludes(.dev, .brokers), .excludes(.dev, .asg),
+      .excludes(.noSecure, .secure), .excludes(.noSecure, .users),
     ],
     examples: [
       Example("init orders", "Prompt for settings, and write `profiles/orders.yaml`"),
@@ -100,8 +101,8 @@ enum InitCommand {
     let answered = questions.profile(of: destination.cluster)
     if questions.isUnanswered { return .failure(.unanswered) }
     guard var profile = answered else { return .failure(.invalidOptions(questions.diagnostics)) }
-    profile.userDataForm = form(of: profile)
     if !profile.isForDevelopment { profile.defaultServices = services(of: profile) }
+    profile.userDataForm = form(of: profile)
     return .success((profile, destination))
   }
 

@@ -47,8 +47,8 @@ struct InitQuestions {
     let accountZones = isAsking ? lookup?.zones() : nil
     askForZones(of: &profile, suggesting: accountZones ?? [])
     askForNetwork(of: &profile)
-    askForProtection(of: &profile)
     askForVPC(of: &profile)
+    askForProtection(of: &profile)
     profile.account = invocation.value(of: .account) ?? lookup?.accountID()
     // A prompt above validates the profile so far, which an invalid value here must not disturb.
     profile.instanceType = invocation.value(of: .instanceType)
@@ -109,7 +109,7 @@ struct InitQuestions {
   }
 
   private mutating func askForProtection(of profile: inout NewProfile) {
-    profile.isSecured = isSecured() || invocation.has(.users)
+    profile.isSecured = isSecured()
     if profile.isSecured {
       let question =
         "Application names; each gets its own user and topics (Enter for one user with access to all topics)"
@@ -121,15 +121,11 @@ struct InitQuestions {
 
   private static let subnetQuestion: String = "Subnet ids, one for each zone, in the same order"
 
-  /// This comes last, and needs no answer, because scripts that were written before this question answer the others by position.
   private mutating func askForVPC(of profile: inout NewProfile) {
     guard isAsking, !isComplete, profile.vpc == nil, profile.subnets.isEmpty else { return }
     let question: String = "VPC id, which can't be changed after the launch (Enter for the default VPC)"
     let zones: [String] = profile.zones
-    var isAnswered: Bool = false
-    profile.vpc = items(.vpc, question) { ($0.vpc, isAnswered) = ($1.joined(separator: ","), true) }.first
-    // The end of the input, but not a pasted command or a rejected id.
-    if !isAnswered { (isAsking, isUnanswered) = (true, false) }
+    profile.vpc = items(.vpc, question) { $0.vpc = $1.joined(separator: ",") }.first
     if profile.vpc == nil || zones.isEmpty { return }
     profile.subnets = items(.subnets, Self.subnetQuestion, least: zones.count) { ($0.zones, $0.subnets) = (zones, $1) }
   }
@@ -249,19 +245,20 @@ struct InitQuestions {
   }
 
   private mutating func isSecured() -> Bool {
-    if invocation.has(.secure) { return true }
+    if invocation.has(.secure) || invocation.has(.users) { return true }
+    if invocation.has(.noSecure) || invocation.has(.dev) { return false }
     while isAsking, !isComplete {
       Self.show(
-        "Without TLS and passwords, anyone in the VPC can read and delete everything. Adding them later affects every client."
+        "Without TLS and passwords, every client that you admit can read and delete everything. Adding them later affects every client."
       )
-      let text = answer("Secure the cluster with TLS and passwords: yes or no", "no")
+      let text = answer("Secure the cluster with TLS and passwords: yes or no", "yes")
       switch text.lowercased() {
       case "yes", "y": return true
       case "no", "n": return false
       default: refuse(text, "enter yes or no")
       }
     }
-    return false
+    return true
   }
 
   private mutating func items(
