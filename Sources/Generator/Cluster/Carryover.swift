@@ -61,6 +61,7 @@ package struct Carryover: Sendable {
   /// The settings that nodes with older boot steps need in their compose files, by broker id.
   package var legacyComposeSettings: [Int: LegacyComposeSettings] = [:]
   package var commands = PreviousCommands()
+  package var inheritance: Inheritance = Inheritance()
   /// The previous Terraform module, if any.
   package var terraform: TerraformModule?
   /// The IAM roles and instance profiles of the previous CloudFormation template; nil if there was no template.

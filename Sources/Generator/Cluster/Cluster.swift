@@ -76,6 +76,7 @@ package struct Cluster: Sendable {
   /// Whether the profile lists `scripts`, which are among the files of `cloudConfig`.
   package let hasScripts: Bool
   package let previousCommands: PreviousCommands
+  package let inheritance: Inheritance
 
   // MARK: The instances
 

@@ -44,7 +44,7 @@ extension NodeSnapshot {
   /// How many of the three stages from plaintext to fully secured this node has completed (0 to 3).
   var securingProgress: Int {
     if !isSecured { return 0 }
-    if variable("KAFKA_SUPER_USERS")?.text.bytewise.contains("ANONYMOUS") != true { return 3 }
+    if isFullySecured { return 3 }
     return interBrokerListener?.text == SecurityProtocol.plaintext.rawValue ? 1 : 2
   }
 

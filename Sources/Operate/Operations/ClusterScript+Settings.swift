@@ -68,6 +68,10 @@ extension ClusterScript {
       ("CLIENT_USERS", clientUsers(of: cluster)),
       ("CLIENT_PROTOCOL", cluster.externalClientListener.securityProtocol.value.rawValue),
       ("CLIENT_PORTS", clientPorts.map { String($0) }.joined(separator: ",")),
+      ("ADMITTING_PORTS", cluster.clientPorts.map { String($0.port) }.joined(separator: " ")),
+      ("ADMISSION_ADVICE", cluster.admissionAdvice ?? ""),
+      flag("AWAITS_CLIENTS", cluster.awaitsClients),
+      flag("NAMES_VPC", network.namesVPC),
       ("DATA_MOUNT", cluster.data.mount.value),
       flag("DECODES_USER_DATA", cluster.operatingSystem.decodesBase64UserData),
       ("SSH_USER", cluster.operatingSystem.user),
@@ -149,7 +153,7 @@ extension ClusterScript {
   private static func parameters(of cluster: Cluster) -> String {
     let zones = cluster.nodes.zones.filter { cluster.network.subnet(in: $0) == nil }
     let ofGroup = cluster.createsSecurityGroup ? (cluster.network.vpc == nil ? ["Vpc"] : []) : []
-    let clients = cluster.createsSecurityGroup && cluster.network.clients.isEmpty ? ["Clients"] : []
+    let clients = cluster.createsSecurityGroup && (cluster.network.clients.isEmpty || cluster.network.namesVPC) ? ["Clients"] : []
     let subnets = zones.map { "\(CloudFormation.parameter(ofSubnetIn: $0)):\($0)" }
     let volumes = (cluster.claimsVolumes ? cluster.nodeGroups : []).filter(\.canNameVolumes).flatMap(\.nodes).map {
       "\(CloudFormation.volumeKey($0.id))Id:\($0.id)"
@@ -217,7 +221,8 @@ extension ClusterScript {
         switch rule.source {
         case .nodes: "nodes"
         case .vpc: "vpc"
-        case .range(let range): range
+        case .admitted: "admitted"
+        case .named(let source): source
         }
       return ([source] + rule.ports.map(String.init)).joined(separator: " ")
     }

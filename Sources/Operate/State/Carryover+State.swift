@@ -28,6 +28,7 @@ extension Carryover {
     runsThreeBrokersUnflushed = deployment.nodes.count >= 3 && !deployment.nodes[0].flushesEachWrite
     quorum = deployment.quorum
     topics = deployment.topics
+    inheritance.add(deployment)
     bootWords = BootNeeds.previous(in: deployment)
     for node in deployment.nodes {
       legacyComposeSettings[node.id] = LegacyComposeFile.settings(

@@ -34,7 +34,7 @@ package struct Deployment: Sendable {
   package var vpc: Located<String>?
   /// Whether Terraform or CloudFormation creates the security group; nil if neither is used.
   package var createsSecurityGroup: Bool?
-  /// The security group's inbound rules, each a port and a CIDR block such as `9092 10.0.0.0/16`; nil if unknown.
+  /// The security group's inbound rules, as in `Cluster.openings`; nil if unknown.
   package var ingressRules: Set<String>?
   /// The security groups in the launch template; empty if they are chosen at launch, nil if unknown.
   package var securityGroups: [String]?

@@ -56,11 +56,16 @@ package struct NodeSnapshot: Sendable {
     }
   }
 
-  /// Whether any service exposes this host port to other hosts.
-  package func publishes(_ port: Int) -> Bool {
-    services.entries.contains { service in
-      service.value.mapping?["ports"]?.sequence?.contains { $0.publishedPorts?.contains(port) == true } == true
-    }
+  /// The host ports that the services expose to other hosts.
+  var publishedPorts: [ClosedRange<Int>] {
+    services.entries.flatMap { $0.value.mapping?["ports"]?.sequence ?? [] }.compactMap(\.publishedPorts)
+  }
+
+  package func publishes(_ port: Int) -> Bool { publishedPorts.contains { $0.contains(port) } }
+
+  /// Whether every listener needs a login.
+  package var isFullySecured: Bool {
+    isSecured && variable("KAFKA_SUPER_USERS")?.text.bytewise.contains("ANONYMOUS") != true
   }
 
   package var serviceNames: [String] { services.entries.map(\.key) }

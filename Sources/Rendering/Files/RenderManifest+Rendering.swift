@@ -17,13 +17,12 @@ extension Rendering {
   func manifest(of paths: [String]) -> RenderManifest {
     func list(_ texts: [String]) -> YAMLNode { YAMLNode(.sequence(Set(texts).sorted().map(YAMLNode.string))) }
     let names = nodeGroups.map(\.nodeGroup.name)
-    let ranges = cluster.createsSecurityGroup ? SecurityGroupRule.all(of: cluster) : []
     var facts: Mapping = [
       "program": .string(program), "cluster": .string(cluster.name), "release": .string(cluster.release.version),
       "identity": .string(cluster.identity.value.rawValue), "claims_volumes": .boolean(cluster.claimsVolumes),
       "delivery": list(cluster.deliveryMethods.map(\.value.rawValue)), "launch_templates": list(names),
       "files": list(paths),
-      "openings": list(ranges.compactMap { rule in rule.range.map { "\(rule.port) \($0)" } }),
+      "openings": list(cluster.openings), RenderManifest.vpcAccessKey: .boolean(cluster.inheritsVPCAccess),
     ]
     facts["cluster_id"] = (cluster.metadata.id ?? cluster.explicitClusterID?.value).map(YAMLNode.string)
     facts["kafka_cluster_id"] = cluster.kafkaClusterID.map { .string($0.value) }

@@ -77,6 +77,7 @@ enum RenderCommand {
       let color = (invocation.value(of: .color) ?? .auto).isOnOutput
       summary += line(rendering, directory: place, isUnchanged: changes.isEmpty)
       if !changes.isEmpty { summary += plan.text(color: color, hasHeading: false) }
+      if let advice: String = rendering.cluster.admissionAdvice { summary += "  \(advice)\n" }
       plans.append(plan)
       if !changes.isEmpty { rendering.reportBucket(into: &run.diagnostics) }
       if kind(at: "\(place)/\(RenderManifest.path)") == nil { run.diagnostics.addDeliveryNotes(for: rendering.cluster) }

@@ -8,7 +8,10 @@ package struct Ingress: Sendable {
     case nodes
     /// The VPC's CIDR blocks.
     case vpc
-    case range(String)
+    /// The sources that already reach the first of the ports.
+    case admitted
+    /// A CIDR block, a security group or a prefix list.
+    case named(String)
   }
 
   package let source: Source
@@ -20,13 +23,11 @@ package struct Ingress: Sendable {
   }
 
   /// The cluster's rules, grouped by source.
-  ///
-  /// Without `network.clients`, the client ports are open to the VPC.
   package static func all(of cluster: Cluster) -> [Ingress] {
-    let ofVPC: [IngressPort] = cluster.network.clients.isEmpty ? cluster.ingressPorts.filter(\.isForClients) : []
+    let kept: [Int] = cluster.portOfUnnamedClients.map { [$0] + cluster.clientPorts.map(\.port) } ?? []
     let rules: [(source: Source, port: Int)] =
-      SecurityGroupRule.all(of: cluster).map { ($0.range.map(Source.range) ?? .nodes, $0.port) }
-      + ofVPC.map { (.vpc, $0.port) }
+      SecurityGroupRule.all(of: cluster).map { ($0.source.map(Source.named) ?? .nodes, $0.port) }
+      + cluster.portsOpenToVPC.map { (.vpc, $0.port) } + kept.map { (.admitted, $0) }
     var all: [Ingress] = []
     for (source, port) in rules {
       guard let index = all.firstIndex(where: { $0.source == source }) else {
@@ -40,22 +41,29 @@ package struct Ingress: Sendable {
 
   /// The lines of a shell loop that adds or removes the rules.
   ///
-  /// The loop reads the variable GROUP, and for `.vpc` also VPC.
+  /// The loop reads the variable GROUP, for `.vpc` also VPC, and for `.admitted` CIDR_OF_YOUR_CLIENTS.
   /// - Parameters:
   ///   - verb: `authorize` or `revoke`.
   ///   - options: further options of the AWS CLI, each after a space.
   /// - Returns: the lines, indented by their depth.
   package func commands(_ verb: String = "authorize", options: String = "") -> [String] {
-    func loop(_ source: String) -> [String] {
+    func loop(_ source: String, port: String = "--protocol tcp --port $PORT ") -> [String] {
       [
         "for PORT in \(ports.map(String.init).joined(separator: " ")); do",
-        "  aws ec2 \(verb)-security-group-ingress\(options) --group-id $GROUP --protocol tcp --port $PORT \(source) > /dev/null",
+        "  aws ec2 \(verb)-security-group-ingress\(options) --group-id $GROUP \(port)\(source) > /dev/null",
         "done",
       ]
     }
     switch source {
     case .nodes: return loop("--source-group $GROUP")
-    case .range(let range): return loop("--cidr \(range)")
+    case .admitted: return loop("--cidr $CIDR_OF_YOUR_CLIENTS")
+    case .named(let id) where ClientSource(id) == .securityGroup: return loop("--source-group \(id)")
+    case .named(let id) where ClientSource(id) == .prefixList:
+      return loop(
+        "--ip-permissions \"IpProtocol=tcp,FromPort=$PORT,ToPort=$PORT,PrefixListIds=[{PrefixListId=\(id)}]\"",
+        port: ""
+      )
+    case .named(let block): return loop("--cidr \(block)")
     case .vpc:
       let query = "Vpcs[].CidrBlockAssociationSet[?CidrBlockState.State=='associated'][].CidrBlock"
       return ["for CIDR in $(aws ec2 describe-vpcs\(options) --vpc-ids $VPC --output text --query \"\(query)\"); do"]

@@ -8,13 +8,15 @@ package struct Network: Sendable {
 
   package let vpc: Located<String>?
   package let subnets: [(zone: String, subnet: String)]
-  /// The CIDR blocks that clients connect from.
+  /// The sources that clients connect from; see `ClientSource`.
   package let clients: [String]
   /// The CIDR blocks that administrators connect from.
   package let administrators: [String]
   package let containers: ContainerNetworks
   /// The addresses of the nodes, clients and administrators.
   let knownAddresses: [Located<AddressRange>]
+
+  package var namesVPC: Bool { clients.contains { ClientSource($0) == .vpc } }
 
   package func subnet(in zone: String) -> String? { subnets.first { $0.zone == zone }?.subnet }
 

@@ -7,18 +7,18 @@ package struct SecurityGroupRule: Sendable {
   ///
   /// EC2 accepts letters, digits, spaces and `._-:/()#,@[]+=&;{}!$*` (EC2 API, IpRange).
   package let ruleDescription: String
-  /// The source CIDR block; nil for the security group itself.
-  package let range: String?
+  /// A CIDR block, a security group or a prefix list; nil for the security group itself.
+  package let source: String?
 
-  package init(port: Int, what: String, range: String?) {
+  package init(port: Int, what: String, source: String?) {
     self.port = port
     self.ruleDescription = what
-    self.range = range
+    self.source = source
   }
 
   /// A rule that keeps a port open for nodes that still run the previous configuration.
   package static func retained(for port: Int) -> SecurityGroupRule {
-    SecurityGroupRule(port: port, what: "Nodes with earlier files", range: nil)
+    SecurityGroupRule(port: port, what: "Nodes with earlier files", source: nil)
   }
 
   package static func all(of cluster: Cluster) -> [SecurityGroupRule] {
@@ -26,16 +26,16 @@ package struct SecurityGroupRule: Sendable {
     var rules: [SecurityGroupRule] = []
     for ingressPort in cluster.openPorts {
       if ingressPort.forNodes {
-        rules.append(SecurityGroupRule(port: ingressPort.port, what: ingressPort.purpose, range: nil))
+        rules.append(SecurityGroupRule(port: ingressPort.port, what: ingressPort.purpose, source: nil))
       }
-      let clients = ingressPort.isForClients ? network.clients : []
+      let clients = ingressPort.isForClients ? network.clients.filter { ClientSource($0) != .vpc } : []
       let administrators = ingressPort.isForAdministrators ? network.administrators : []
       rules += (clients + administrators.filter { !clients.contains($0) }).map {
-        SecurityGroupRule(port: ingressPort.port, what: ingressPort.purpose, range: $0)
+        SecurityGroupRule(port: ingressPort.port, what: ingressPort.purpose, source: $0)
       }
     }
-    // Remove duplicate rules. Services on different nodes can use the same port, and a profile can repeat a CIDR block.
+    // Remove duplicate rules. Services on different nodes can use the same port, and a profile can repeat a source.
     var taken: Set<String> = []
-    return rules.filter { taken.insert("\($0.port) \($0.range ?? "")").inserted }
+    return rules.filter { taken.insert("\($0.port) \($0.source ?? "")").inserted }
   }
 }

@@ -77,6 +77,7 @@ struct Resolver {
       cloudConfig: profile.cloudConfig.others,
       hasScripts: profile.cloudConfig.hasScripts,
       previousCommands: carryover.commands,
+      inheritance: carryover.inheritance,
       data: dataVolume,
       network: network,
       operatingSystem: profile.instance.operatingSystem.value,

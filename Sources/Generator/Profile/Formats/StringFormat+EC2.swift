@@ -210,7 +210,7 @@ extension StringFormat {
   ) { text in text.unicodeScalars.count <= 256 }
 
   /// An IPv4 CIDR block with no host bits set.
-  static let addressRange = StringFormat(
+  static let addressRange: StringFormat = StringFormat(
     id: .badAddressRange,
     noun: "IPv4 CIDR block",
     pattern: #"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])(?:\.|(?=/))){4}/(?:3[0-2]|[12]?[0-9])$"#,
@@ -220,4 +220,16 @@ extension StringFormat {
       AddressRange.number(text) == nil || text.bytewise.hasSuffix(".0") ? nil : "for a single address, use `\(text)/32`"
     }
   )
+
+  static let clientSource: StringFormat = {
+    let formats: [StringFormat] = [addressRange, securityGroup, resource(.badAddressRange, "", prefix: "pl")]
+    return StringFormat(
+      id: .badAddressRange,
+      noun: "source",
+      pattern: (formats.map(\.pattern) + ["^vpc$"]).joined(separator: "|"),
+      help: "use a CIDR block such as 10.0.0.0/16, the ID of a security group (sg-…) or prefix list (pl-…), or `vpc`",
+      isValid: { text in text == "vpc" || formats.contains { $0.isValid(text) } },
+      advice: addressRange.advice
+    )
+  }()
 }

@@ -31,10 +31,11 @@ extension Schema {
     ),
     Key(
       "clients",
-      .list(.text(.addressRange)),
+      .list(.text(.clientSource)),
       example: "[10.0.0.0/16]",
-      description: "CIDR blocks that clients connect from; include the VPC's CIDR block if clients run in the VPC",
-      ifOmitted: "every CIDR block of the VPC"
+      description:
+        "CIDR blocks, security groups (`sg-…`) and prefix lists (`pl-…`) that clients connect from; `vpc` is the whole VPC",
+      ifOmitted: "the VPC on ports with a login; on the others, only those that a running cluster already admits"
     ),
     Key(
       "administrators",

@@ -69,7 +69,8 @@ extension Service {
           forNodes: cluster.hasPeers
             && (!cluster.isSecured || cluster.isForNodes(listener) || listener.securityProtocol.value == .plaintext),
           isForClients: !cluster.isForNodes(listener),
-          isForAdministrators: false
+          isForAdministrators: false,
+          hasLogin: cluster.isSecured && listener.securityProtocol.value.usesTLS
         )
       }
       // Open the controller ports here too, even if the controllers run in separate containers.

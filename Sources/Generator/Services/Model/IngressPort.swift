@@ -9,6 +9,8 @@ package struct IngressPort: Sendable {
   package let forNodes: Bool
   package var isForClients: Bool
   package let isForAdministrators: Bool
+  /// Whether a client needs a password or a certificate.
+  package var hasLogin: Bool = false
   /// Whether Prometheus scrapes the port.
   package var isForMetrics = false
 
@@ -41,7 +43,8 @@ package struct IngressPort: Sendable {
         purpose: "\(facts.service.name), by TLS with a certificate",
         forNodes: cluster.hasPeers,
         isForClients: true,
-        isForAdministrators: false
+        isForAdministrators: false,
+        hasLogin: true
       )
     }
     let others = [forCertificates].compactMap(\.self)

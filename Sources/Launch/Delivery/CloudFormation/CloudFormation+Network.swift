@@ -20,27 +20,29 @@ extension CloudFormation {
     "Subnet" + zone.bytewise.split(separator: "-").map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
   }
 
-  static func add(
-    _ group: SecurityGroup,
-    ingressPorts: [SecurityGroupRule],
-    of cluster: Cluster,
-    to resources: inout Mapping
-  ) {
-    func ingress(_ rule: SecurityGroupRule, from range: YAMLNode) -> YAMLNode {
-      let ingress: YAMLNode = [
-        "IpProtocol": "tcp", "FromPort": .integer(rule.port), "ToPort": .integer(rule.port), "CidrIp": range,
+  static func add(_ group: SecurityGroup, of stack: Stack, to resources: inout Mapping) {
+    let (cluster, ingressPorts): (Cluster, [SecurityGroupRule]) = (stack.cluster, stack.clientRules)
+    func ingress(_ rule: SecurityGroupRule, from source: YAMLNode, _ kind: ClientSource) -> YAMLNode {
+      var ingress: Mapping = [
+        "IpProtocol": "tcp", "FromPort": .integer(rule.port), "ToPort": .integer(rule.port),
         "Description": .string(rule.ruleDescription),
       ]
-      return ingress.inFlow
+      switch kind {
+      case .vpc, .block: ingress["CidrIp"] = source
+      case .securityGroup: ingress["SourceSecurityGroupId"] = source
+      case .prefixList: ingress["SourcePrefixListId"] = source
+      }
+      return YAMLNode(.mapping(ingress)).inFlow
     }
-    var ranges = ingressPorts.map { ingress($0, from: ref("Clients")) }
+    var ranges: [YAMLNode] = ingressPorts.map { ingress($0, from: ref("Clients"), .block) }
+    if stack.requiresClients { ranges = ranges.map { ifSet("Clients", $0) } }
     var peers: [(port: Int, what: String)] = []
     for rule in group.rules {
-      guard let range = rule.range else {
+      guard let source: String = rule.source else {
         peers.append((rule.port, rule.ruleDescription))
         continue
       }
-      ranges.append(ingress(rule, from: .string(range)))
+      ranges.append(ingress(rule, from: .string(source), ClientSource(source)))
     }
     var properties = Mapping()
     properties["GroupDescription"] = .string(group.description)

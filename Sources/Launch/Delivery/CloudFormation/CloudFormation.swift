@@ -92,7 +92,7 @@ package enum CloudFormation {
   private static func resources(of stack: Stack, userData: [YAMLNode]) -> Mapping {
     var resources = Mapping()
     let cluster = stack.cluster
-    if let group = stack.securityGroup { add(group, ingressPorts: stack.clientRules, of: cluster, to: &resources) }
+    if let group = stack.securityGroup { add(group, of: stack, to: &resources) }
     if let zone = cluster.managedZone { addZone(zone, of: cluster, to: &resources) }
     let hasCommonPolicy = cluster.createsIAMRoles && addRoles(of: stack, to: &resources)
     for (index, parameter) in stack.bundleParameters.enumerated() {
@@ -180,11 +180,16 @@ package enum CloudFormation {
       parameters["Vpc"] = YAMLNode(.mapping(parameter))
     }
     if !stack.clientRules.isEmpty {
-      parameters["Clients"] = [
-        "Type": "String",
-        "Description": "CIDR block that clients connect from; the default is that of a default VPC",
-        "Default": "172.31.0.0/16", "AllowedPattern": #"[0-9.]+/[0-9]+"#,
-      ]
+      parameters["Clients"] =
+        stack.requiresClients
+        ? [
+          "Type": "String", "AllowedPattern": "([0-9.]+/[0-9]+)?",
+          "Description": "CIDR block that can read and delete everything, or empty for none. Keep this value in later updates",
+        ]
+        : [
+          "Type": "String", "Description": "CIDR block that clients connect from; the default is that of a default VPC",
+          "Default": "172.31.0.0/16", "AllowedPattern": #"[0-9.]+/[0-9]+"#,
+        ]
       for name in moreClients {
         let description = name == moreClients[0] ? "Second client CIDR block" : "Further block; needs Clients2"
         parameters[name] = (["Type": "String", "Default": "", "Description": .string(description)] as YAMLNode).inFlow
@@ -242,7 +247,7 @@ package enum CloudFormation {
       conditions["MakesAuthorityKey"] = (["Fn::Equals": [ref("AuthorityKeyId"), ""]] as YAMLNode).inFlow
     }
     let images = stack.groups.map(\.nodeGroup).filter { $0.imageParameter != nil }.map { "\(imageKey(of: $0))Id" }
-    for key in (stack.clientRules.isEmpty ? [] : moreClients) + images {
+    for key in (stack.requiresClients ? ["Clients"] : []) + (stack.clientRules.isEmpty ? [] : moreClients) + images {
       conditions["Has\(key)"] = (["Fn::Not": [["Fn::Equals": [ref(key), ""]]]] as YAMLNode).inFlow
     }
     return conditions.entries.isEmpty ? nil : YAMLNode(.mapping(conditions))

@@ -37,18 +37,22 @@ package struct Stack: Sendable {
     groups.filter { group in alarm.brokerID.map { id in group.nodeGroup.nodes.contains { $0.id == id } } ?? true }
   }
 
-  /// Whether Terraform admits clients from the VPC's secondary CIDR blocks; never true for a cluster that was rendered without them.
-  var admitsSecondaryBlocks: Bool { !clientRules.isEmpty && !carryover.admitsOnlyPrimaryBlock }
+  /// Whether Terraform admits clients from the VPC's secondary CIDR blocks; by default, never for a cluster that was rendered without them.
+  var admitsSecondaryBlocks: Bool {
+    !clientRules.isEmpty && (cluster.network.namesVPC || !carryover.admitsOnlyPrimaryBlock)
+  }
 
-  /// The security group rules that open the client ports if the profile doesn't set `network.clients`.
+  /// Whether the input for the clients' CIDR block has no default, so that a deployment can neither open nor close a port unasked.
+  var requiresClients: Bool { !clientRules.isEmpty && cluster.awaitsClients }
+
+  /// The security group rules whose CIDR block is an input at deployment.
   ///
-  /// The clients' CIDR block is then an input at deployment, and defaults to the VPC's block. These rules are never
-  /// added to a cluster that was deployed without them.
+  /// The block defaults to the VPC's, unless `requiresClients`. By default, these rules are never added to a cluster
+  /// that was deployed without them.
   var clientRules: [SecurityGroupRule] {
-    guard cluster.createsSecurityGroup, cluster.network.clients.isEmpty, !carryover.lacksClientInput
-    else { return [] }
-    return cluster.ingressPorts.filter(\.isForClients).map {
-      SecurityGroupRule(port: $0.port, what: $0.purpose, range: nil)
+    guard cluster.createsSecurityGroup, cluster.network.namesVPC || !carryover.lacksClientInput else { return [] }
+    return (cluster.awaitsClients ? cluster.clientPorts : cluster.portsOpenToVPC).map {
+      SecurityGroupRule(port: $0.port, what: $0.purpose, source: nil)
     }
   }
 }
@@ -184,7 +188,7 @@ struct SecurityGroup: Sendable {
     name = cluster.stackName
     description = "Nodes of the Kafka cluster \(cluster.name)"
     let own = SecurityGroupRule.all(of: cluster)
-    let ports = own.filter { $0.range == nil }.map(\.port)
+    let ports = own.filter { $0.source == nil }.map(\.port)
     rules = own + earlierPorts.filter { !ports.contains($0) }.map(SecurityGroupRule.retained)
   }
 }

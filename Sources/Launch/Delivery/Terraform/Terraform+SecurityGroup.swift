@@ -23,24 +23,27 @@ extension Terraform {
       arguments["ip_protocol"] = "tcp"
       arguments["from_port"] = .integer(rule.port)
       arguments["to_port"] = .integer(rule.port)
-      if let range = rule.range {
+      if let source: String = rule.source {
         arguments["description"] = .string(rule.ruleDescription)
-        arguments["cidr_ipv4"] = .string(range)
+        switch ClientSource(source) {
+        case .vpc, .block: arguments["cidr_ipv4"] = .string(source)
+        case .securityGroup: arguments["referenced_security_group_id"] = .string(source)
+        case .prefixList: arguments["prefix_list_id"] = .string(source)
+        }
       } else {
         arguments["referenced_security_group_id"] = id
       }
       resources.add(Self.ruleType, Self.name(of: rule), YAMLNode(.mapping(arguments)))
     }
     for rule in stack.clientRules {
-      resources.add(
-        Self.ruleType,
-        "port_\(rule.port)_from_clients",
-        [
-          "security_group_id": id, "description": .string(rule.ruleDescription), "ip_protocol": "tcp",
-          "from_port": .integer(rule.port),
-          "to_port": .integer(rule.port), "cidr_ipv4": "${coalesce(var.clients, data.aws_vpc.nodes.cidr_block)}",
-        ]
-      )
+      var arguments: Mapping = [
+        "security_group_id": id, "description": .string(rule.ruleDescription), "ip_protocol": "tcp",
+        "from_port": .integer(rule.port),
+        "to_port": .integer(rule.port), "cidr_ipv4": "${coalesce(var.clients, data.aws_vpc.nodes.cidr_block)}",
+      ]
+      // Terraform moves a resource to or from index 0 when `count` appears or disappears (Terraform, "Refactoring").
+      if stack.requiresClients { arguments["count"] = "${var.clients == \"\" ? 0 : 1}" }
+      resources.add(Self.ruleType, "port_\(rule.port)_from_clients", YAMLNode(.mapping(arguments)))
       resources.add(
         Self.ruleType,
         "port_\(rule.port)_from_more_clients",
@@ -65,7 +68,7 @@ extension Terraform {
   package static let ruleType = "aws_vpc_security_group_ingress_rule"
 
   static func name(of rule: SecurityGroupRule) -> String {
-    "port_\(rule.port)_from_\(rule.range ?? "nodes")".bytewise.replacing(".", with: "_").bytewise.replacing(
+    "port_\(rule.port)_from_\(rule.source ?? "nodes")".bytewise.replacing(".", with: "_").bytewise.replacing(
       "/",
       with: "_"
     )

@@ -204,7 +204,13 @@ package struct Terraform: Sendable {
       vpc["default"] = network.vpc.map { .string($0.value) } ?? .null
       variables["vpc"] = YAMLNode(.mapping(vpc))
     }
-    if !stack.clientRules.isEmpty {
+    if stack.requiresClients {
+      variables["clients"] = [
+        "description":
+          "CIDR blocks that can read and delete everything, separated by commas, or empty for none. Keep this value in later applies",
+        "type": "string",
+      ]
+    } else if !stack.clientRules.isEmpty {
       variables["clients"] = [
         "description": .string(
           "CIDR block that clients connect from; defaults to \(stack.admitsSecondaryBlocks ? "all blocks" : "the primary block") of the VPC. "
@@ -222,6 +228,11 @@ package struct Terraform: Sendable {
   /// needs the blocks at plan time, when the VPC may not exist yet.
   private var moduleVariables: YAMLNode {
     var all = variables.mapping ?? Mapping()
+    if stack.requiresClients {
+      all["clients"] = [
+        "description": "CIDR block that can read and delete everything, or empty for none", "type": "string",
+      ]
+    }
     if !stack.clientRules.isEmpty {
       all["more_clients"] = [
         "description": "More CIDR blocks that clients connect from, such as the output secondary_cidr_blocks",
@@ -241,7 +252,11 @@ package struct Terraform: Sendable {
     }
     call["source"] = .string("./\(Self.moduleName)")
     for variable in variables.mapping?.entries ?? [] { call[variable.key] = .string("${var.\(variable.key)}") }
-    if stack.admitsSecondaryBlocks {
+    if stack.requiresClients {
+      let blocks: String = #"split(",", var.clients)"#
+      call["clients"] = .string("${\(blocks)[0]}")
+      call["more_clients"] = .string("${slice(\(blocks), 1, length(\(blocks)))}")
+    } else if stack.admitsSecondaryBlocks {
       call["more_clients"] = .string("${var.clients == null ? module.\(Self.moduleName).secondary_cidr_blocks : []}")
     }
     var root = Mapping()
@@ -270,7 +285,8 @@ package struct Terraform: Sendable {
     if stack.carryover.terraform?.wasInRootModule == true || !stack.cluster.hasGeneratedID {
       moved["//"] =
         "Version 0.1 created these resources in the root module, and these blocks move them. They have no effect on newer clusters."
-      let addresses = resources.addresses.filter { !$0.bytewise.hasSuffix("_from_more_clients") }
+      // That version had no rules for these inputs, and a block would keep Terraform from following their `count`.
+      let addresses = resources.addresses.filter { !$0.bytewise.hasSuffix("_clients") }
       moved["moved"] = .sequence(addresses.map { ["from": .string($0), "to": .string(Self.inModule($0))] })
     }
     moved["removed"] = Self.removed(retainedAddresses)

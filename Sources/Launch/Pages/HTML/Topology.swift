@@ -117,7 +117,7 @@ struct Topology {
     return [
       audience(
         "Clients",
-        " in the VPC",
+        cluster.awaitsClients ? ", once you admit them" : " in the VPC",
         network.clients,
         ingressPorts.filter(\.isForClients)
       ),

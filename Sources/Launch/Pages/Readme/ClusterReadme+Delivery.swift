@@ -150,7 +150,7 @@ extension ClusterReadme {
 
       ```hcl
       module "kafka" {
-        source = "./\(cluster.name)/terraform/\(Terraform.moduleName)"
+        source = "./\(cluster.name)/terraform/\(Terraform.moduleName)"\(!cluster.awaitsClients || !cluster.createsSecurityGroup ? "" : "\n\n  clients = \"\" # or the CIDR block of your applications")
       }
       ```
 

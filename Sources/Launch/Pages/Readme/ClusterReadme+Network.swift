@@ -33,18 +33,17 @@ extension ClusterReadme {
         let who = port.isLocal ? "localhost only" : "anyone who can reach \(port.address), if you open the port"
         return "| \(number) | \(port.purpose) | \(who) |"
       }
-    let allowed =
-      cluster.network.clients.isEmpty ? "the nodes and clients in the VPC" : "the nodes and `network.clients`"
-    let access =
-      cluster.createsSecurityGroup
-      ? "The cluster's security group allows \(allowed). To allow others, such as administrators, add their CIDR blocks under `network` in the profile"
-      : "Your security groups must allow these connections"
+    let access: String =
+      cluster.admissionAdvice.map { "A new security group admits no client to a port without a login. \($0)" }
+      ?? (cluster.createsSecurityGroup
+        ? "The cluster's security group allows the nodes and clients in \(cluster.clientPlace). To allow others, such as administrators, add them under `network` in the profile."
+        : "Your security groups must allow these connections.")
     return """
       | Port | Service | Used by |
       | --- | --- | --- |
       \(rows.joined(separator: "\n"))
 
-      \(access).
+      \(access)
       """
   }
 

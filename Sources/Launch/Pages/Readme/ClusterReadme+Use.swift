@@ -14,7 +14,7 @@ extension ClusterReadme {
     let isOpen = !listener.securityProtocol.value.usesTLS
     let condition =
       isOpen ? ", without TLS or a password" : ", with \(listener.securityProtocol.value.rawValue) and a user's login"
-    let place = cluster.network.clients.isEmpty ? "the VPC" : "`network.clients`"
+    let place = cluster.clientPlace
     let creation: String =
       cluster.createsTopicsOnUse
       ? "Brokers create a topic when a client first uses it."
@@ -156,6 +156,6 @@ extension ClusterReadme {
     }
     return requests.isEmpty
       ? ""
-      : "To test the HTTP services from a machine in the VPC\(cluster.needsHostNames ? "" : ", with the instance's address in `ADDRESS`"):\n\(requests.joined())"
+      : "To test the HTTP services from a machine in \(cluster.clientPlace)\(cluster.needsHostNames ? "" : ", with the instance's address in `ADDRESS`"):\n\(requests.joined())"
   }
 }

@@ -70,8 +70,13 @@ struct PasteSteps {
 
   /// The console connects from AWS's own addresses (EC2 user guide, the tutorial on EC2 Instance Connect).
   private var securityGroup: Step {
-    let rules = Ingress.all(of: cluster).map { rule in
-      let source = if case .range(let range) = rule.source { range } else { "your VPC's CIDR block" }
+    let rules = Ingress.all(of: cluster).filter { $0.source != .admitted || cluster.awaitsClients }.map { rule in
+      let source: String =
+        switch rule.source {
+        case .named(let source): source
+        case .admitted: "your application's security group, which can then read and delete everything. Leave this rule out until you have one"
+        case .nodes, .vpc: "your VPC's CIDR block"
+        }
       return "| \(formattedList(rule.ports.map(String.init))) | \(source) |"
     }
     let text = """

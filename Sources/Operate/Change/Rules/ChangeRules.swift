@@ -18,8 +18,8 @@ enum ChangeRules {
       [
         ReleaseRule(), ProtocolVersionRule(), UpgradeVariableRule(), TemporarySettingRule(), EnsembleRule(),
         ClusterIDRule(), QuorumRule(), DataDirectoryRule(), CALocationRule(), ZooKeeperLoginRule(),
-        ListenerSecurityRule(), ZooKeeperTLSRule(), DefaultUserRule(), ReplicationRule(), RetentionRule(),
-        ExpiryRule(), CapacityRule(),
+        ListenerSecurityRule(), UnnamedClientRule(), ZooKeeperTLSRule(), DefaultUserRule(), ReplicationRule(),
+        RetentionRule(), ExpiryRule(), CapacityRule(),
         KafkaDefaultsRule(), RackRule(), FlushRule(),
         PropertyNameRule(),
       ]

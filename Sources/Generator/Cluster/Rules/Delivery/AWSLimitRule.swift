@@ -37,7 +37,7 @@ struct AWSLimitRule: Rule {
     if context.cluster.createsSecurityGroup && count > Self.ruleQuota {
       diagnostics.warning(
         .manyRules,
-        "the CIDR blocks in `network` need \(count) security group rules, but the default quota is \(Self.ruleQuota)",
+        "the sources in `network` need \(count) security group rules, but the default quota is \(Self.ruleQuota)",
         at: context.profile.delivery.network.clients.first?.location
           ?? context.profile.delivery.network.administrators.first?.location,
         help:

@@ -21,22 +21,20 @@ struct AddressRangeRule: Rule {
   /// A larger block consists mostly of public addresses.
   private static let largestPrivateBlock = 1 << 24
 
-  /// Warns if `network.clients` lists no private CIDR block.
-  ///
-  /// By default, clients may connect from the whole VPC. `network.clients` replaces that default, so a list of only
-  /// public blocks locks out applications in the VPC.
+  /// Warns if `network.clients` lists only public CIDR blocks.
   private func checkOwnVPC(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let network = context.profile.delivery.network
-    guard context.cluster.createsSecurityGroup, let first = network.clients.first else { return }
+    guard context.cluster.createsSecurityGroup, let first = network.clients.first,
+      network.clients.allSatisfy({ ClientSource($0.value) == .block })
+    else { return }
     // Accept any private CIDR block, because the VPC's blocks are unknown here.
     let ranges = network.clients.compactMap { AddressRange($0.value) }
     if ranges.contains(where: { range in ContainerNetworks.privateRanges.contains(where: range.overlaps) }) { return }
-    let all = ([Network.defaultVPC] + network.clients.map(\.value)).joined(separator: ", ")
     diagnostics.warning(
       .vpcShutOut,
       "applications in the cluster's VPC can't connect, because `network.clients` lists no private CIDR block",
       at: first.location,
-      help: "add the VPC's CIDR block; for a default VPC, write `clients: [\(all)]`"
+      help: "add their security group, or `vpc` for the whole VPC"
     )
   }
 

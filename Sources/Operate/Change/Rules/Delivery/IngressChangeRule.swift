@@ -24,7 +24,7 @@ struct IngressChangeRule: ChangeRule {
   ///
   /// Not needed with Terraform or CloudFormation, which open the ports automatically.
   private func checkOpenings(in change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
-    var rules = Ingress.all(of: change.cluster)
+    var rules = Ingress.all(of: change.cluster).filter { $0.source != .admitted || change.cluster.awaitsClients }
     let closed = change.cluster.ingressPorts.filter { ingressPort in
       !change.before.nodes.contains { $0.publishes(ingressPort.port) }
         && rules.contains { $0.ports.contains(ingressPort.port) }
@@ -52,16 +52,20 @@ struct IngressChangeRule: ChangeRule {
     return rollout
   }
 
-  /// Checks a change of the allowed CIDR blocks.
+  /// Checks a change of the allowed sources.
   ///
   /// Without Terraform or CloudFormation, nothing updates the security group when `network` changes.
   private func checkRanges(in change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
-    guard change.cluster.createsSecurityGroup, let old = change.before.ingressRules else { return .none }
-    let rules = SecurityGroupRule.all(of: change.cluster).filter { rule in
-      // Compare only the ports that were open before. `checkOpenings` reports the new ports.
-      rule.port == 22 || change.before.nodes.contains { $0.publishes(rule.port) }
+    guard change.cluster.createsSecurityGroup, var old: Set<String> = change.before.ingressRules else { return .none }
+    // Compare only the ports that were open before. `checkOpenings` reports the new ports.
+    let new: Set<String> = Set(change.cluster.openings).filter { rule in
+      let port: Int = Int(rule.prefix(before: " ")) ?? 0
+      return port == 22 || change.before.nodes.contains { $0.publishes(port) }
     }
-    let new = Set(rules.compactMap { rule in rule.range.map { "\(rule.port) \($0)" } })
+    // The VPC's rules stay until somebody revokes them.
+    if case .allPorts = change.cluster.inheritance.vpcAccess, !change.cluster.network.clients.isEmpty {
+      old.formUnion(change.cluster.clientPorts.map { "\($0.port) vpc" })
+    }
     let (gone, added) = (
       commands("revoke", old.subtracting(new), in: change), commands("authorize", new.subtracting(old), in: change)
     )
@@ -81,11 +85,11 @@ struct IngressChangeRule: ChangeRule {
 
   /// The command that authorizes or revokes ingress rules; empty if there are none.
   ///
-  /// Each element of `openings` is a port and a CIDR block, such as `9092 10.0.0.0/16`.
+  /// The rules are as in `Cluster.openings`.
   private func commands(_ verb: String, _ ingressPorts: Set<String>, in change: ClusterChange) -> [String] {
     let pairs = ingressPorts.map { $0.bytewise.split(separator: " ").map(String.init) }.filter { $0.count == 2 }
-    let rules = Dictionary(grouping: pairs) { $0[1] }.sorted { $0.key < $1.key }.map { range, pairs in
-      Ingress(from: .range(range), ports: pairs.compactMap { Int($0[0]) }.sorted())
+    let rules = Dictionary(grouping: pairs) { $0[1] }.sorted { $0.key < $1.key }.map { source, pairs in
+      Ingress(from: ClientSource(source) == .vpc ? .vpc : .named(source), ports: pairs.compactMap { Int($0[0]) }.sorted())
     }
     return rules.isEmpty ? [] : [command(verb, rules, in: change)]
   }

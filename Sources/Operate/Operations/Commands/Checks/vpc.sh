@@ -115,12 +115,12 @@ client_blocks() {
   blocks=$(vpc_cidr_blocks "$1") || exit
   first <<< "$blocks"
   for block in $(sed 1d <<< "$blocks"); do
-    if { [ -z "$2" ] && ! may_have_run; } || [[ " $2 " = *" $block "* ]] || history_has "clients $block"; then
+    if { [ -z "$2" ] && ! may_have_run; } || [[ $NAMES_VPC || " $2 " = *" $block "* ]] || history_has "clients $block"; then
       # Record the block, so that it is admitted again after an interrupted launch or a delete.
       remember "clients $block"
       echo "$block"
     else
-      log_once "Note: clients in the VPC's block $block cannot connect. To admit them, list all client blocks in network.clients."
+      log_once "Note: clients in the VPC's block $block cannot connect. To admit them, add vpc to network.clients."
     fi
   done
 }

@@ -27,7 +27,8 @@ run_connect() {
     printf 'To test them, copy that directory to a machine in the VPC and run:\n\n'
     if [ "$topic" = first ]; then echo "    kcat -F kcat.conf -t first -C -e"; else echo "    kcat -F kcat.conf -L"; fi
   else
-    printf 'Applications in the VPC connect to these bootstrap servers, without TLS or authentication:\n\n    %s\n' "${listed:-$BOOTSTRAP_SERVERS}"
+    printf 'Applications connect to these bootstrap servers, without TLS or authentication:\n\n    %s\n' "${listed:-$BOOTSTRAP_SERVERS}"
+    advise_on_clients
   fi
   if [ "$ADVERTISED_FIELD" ]; then
     printf '\nThe examples use the addresses that port %s advertises. They can change when an instance is stopped or replaced.\n' "$ADVERTISED_PORT"

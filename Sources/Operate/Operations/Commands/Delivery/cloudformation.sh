@@ -132,7 +132,15 @@ property() { awk -F '\t' -v path="^Properties[.]($1)$" '$1 ~ path {print $2}'; }
 
 # Compares the templates, because a large one has no change set yet.
 plan_template_risks() {
-  plan_risks "$(list_openings < cloudformation.yaml | grep -vxF -f <(list_openings <<< "$deployed_template" && echo none))"
+  local old new port source
+  old=$(list_openings <<< "$deployed_template")
+  new=$(list_openings < cloudformation.yaml)
+  plan_risks "$(grep -vxF -e "${old:-none}" <<< "$new" | sed -n 's/^\([0-9]*\) \(.*\)/OPEN port \1 to \2./p')"
+  while read -r port source; do
+    if [[ -z $port || " $ADMITTING_PORTS " != *" $port "* ]]; then continue; fi
+    plan_step "CLOSE port $port to $source."
+    plan_question "Clients that connect from there will be cut off. Close these ports?"
+  done <<< "$(grep -vxF -e "${new:-none}" <<< "$old")"
   plan_backup_days "$(definition Backup <<< "$deployed_template" | flatten | property PolicyDetails.Schedules.RetainRule.Interval)"
   plan_policy_risks "$deployed_template"
   if [[ $deployed_template = *PermissionsBoundary:* && (-z $BOUNDARY || $deployed_template != *"$BOUNDARY"*) ]]; then
@@ -140,10 +148,11 @@ plan_template_risks() {
   fi
 }
 
-# Prints a sentence for each CIDR block that the security group of the template on standard input admits.
+# Prints "PORT SOURCE" for each rule of the security group in the template on standard input. A rule with a condition counts only if the
+# parameter Clients is set, which an update keeps.
 list_openings() {
-  definition Nodes | flatten | awk -F '\t' '/Ingress\.FromPort/ { port = $2 }
-    /Ingress\.CidrIp/ { print "OPEN port " port " to " ($1 ~ /Ref$/ ? "the CIDR blocks of the parameter " : "") $2 "." }'
+  definition Nodes | flatten | awk -F '\t' -v clients="$(stack_parameter Clients)" '/Ingress.*FromPort/ { port = $2 }
+    /Ingress.*(CidrIp|Source)/ && (clients || $1 !~ /Fn::If/) { print port, ($1 ~ /Ref$/ ? "the CIDR blocks of the parameter " : "") $2 }'
 }
 
 # CloudFormation reads a template of more than 51,200 bytes only from S3.

@@ -8,6 +8,10 @@ choose_parameters() {
     name=${name%:*}
     value=$(stack_parameter "$name")
     if [ "$name" = Clients ]; then
+      # A stack from before this parameter, or from a profile that named its clients, has none.
+      grep -q '^  Clients:' cloudformation.yaml || continue
+      # Without a login, a stack keeps what it admits, and a new one admits nobody.
+      if [ "$AWAITS_CLIENTS" ]; then echo "Clients=$value" && continue; fi
       vpc=${vpc:-$(stack_parameter Vpc)}
       vpc=${vpc:-$(find_vpc)} || exit
       choose_clients "$vpc"

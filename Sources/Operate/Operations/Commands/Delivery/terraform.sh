@@ -8,6 +8,18 @@ load_deployment() {
   state=$(or_empty 'No state file was found' terraform -chdir=terraform state list)
   [[ -z $INSTANCES || $state = *aws_autoscaling_group* ]] ||
     fail "the cluster is running, but its Terraform state is missing. Restore terraform/terraform.tfstate or configure its backend."
+  if [[ $AWAITS_CLIENTS && -z ${TF_VAR_clients+set} ]]; then
+    TF_VAR_clients=$(admitted_blocks) || exit
+    export TF_VAR_clients
+  fi
+}
+
+# Prints the CIDR blocks that the variable `clients` has admitted, separated by commas. A .tfvars file overrides the result.
+admitted_blocks() {
+  if [ -z "$state" ]; then return; fi
+  terraform -chdir=terraform show -no-color | awk -F '"' '
+    /^# / { rank = /_from_clients(\[0\])?:/ ? 1 : /_from_more_clients/ ? 2 : 0 }
+    rank && /^    cidr_ipv4 / && $2 { print rank, $2 }' | sort | awk '!seen[$2]++ {print $2}' | paste -sd , -
 }
 
 is_deployed() { [[ $state = *aws_autoscaling_group* ]]; }
@@ -135,7 +147,9 @@ plan_terraform_risks() {
     case $address/$attribute in
       *aws_ebs_volume.broker_*/size) check_not_shrunk "$address" "$old" ;;
       *aws_dlm_lifecycle_policy.*/interval) if [ "$old" != "$new" ]; then plan_backup_days "$old"; fi ;;
-      *_ingress_rule.port_*/cidr_ipv4) address=${address#*.port_} && plan_risk "OPEN port ${address%%_*} to $new." ;;
+      *_from_nodes/*) ;;
+      *_ingress_rule.port_*/cidr_ipv4 | *_ingress_rule.port_*/prefix_list_id | *_ingress_rule.port_*/referenced_security_group_id)
+        address=${address#*.port_} && plan_risk "OPEN port ${address%%_*} to $new." ;;
       */policy_arn) if [[ " $POLICIES " = *" $new "* ]]; then plan_risk "The nodes GET ACCESS to AWS through the policy $new."; fi ;;
     esac
   done <<< "$attributes"

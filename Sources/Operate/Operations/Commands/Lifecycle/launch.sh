@@ -27,6 +27,7 @@ run_launch() {
   verify_deployment
   if has_option --no-wait; then
     make_alarms
+    advise_on_clients
     return
   fi
   log "Waiting for the brokers. A first boot takes several minutes."
@@ -37,7 +38,10 @@ run_launch() {
   check_backup_policy
   echo "All brokers are up. To send a test record, run: $self connect"
   if [ "$TUNNEL_PORT" ]; then log "To connect from this machine, run: $self tunnel"; fi
+  advise_on_clients
 }
+
+advise_on_clients() { if [ "$ADMISSION_ADVICE" ]; then log "$ADMISSION_ADVICE Then run $self roll."; fi; }
 
 plan_launch_checks() {
   check_id_unused

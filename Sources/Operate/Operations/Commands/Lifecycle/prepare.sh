@@ -117,6 +117,7 @@ print_required_access() {
     echo "Your security groups ($SECURITY_GROUPS) must allow these inbound TCP ports:"
     grep . <<< "$INGRESS" | while read -r source ports; do
       source=${source/vpc/the VPC}
+      source=${source/admitted/your applications}
       echo "  ${ports// /, } from ${source/nodes/the nodes}"
     done
   fi

@@ -6,15 +6,18 @@ kept_security_groups=''
 
 check_network() { security_group=$(find_security_group); }
 
-# Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address) or a CIDR block.
+# Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address), `admitted` (those
+# that reach the first port already), a CIDR block, a security group or a prefix list.
 plan_security_group() {
-  local rules='' kind ports sources source port missing own_address=''
+  local rules='' kind ports reached sources source port missing own_address=''
   if [ -z "$RULES" ]; then return; fi
   security_group=${security_group:-$(find_security_group)} missing_rules=''
   if [ "$security_group" ]; then rules=$(list_rules); else plan_step "Create the security group kafka-$CLUSTER."; fi
   while read -r kind ports; do
     if [ "$kind" = here ] && ! needs_ssh; then continue; fi
-    sources=$(rule_sources "$kind" "$(select_rows 'port source' source "port=$ports" source!=nodes <<< "$rules")")
+    reached=$ports
+    if [ "$kind" = admitted ]; then reached=${ports%% *}; fi
+    sources=$(rule_sources "$kind" "$(select_rows 'port source' source "port=$reached" source!=nodes <<< "$rules")")
     if [ "$kind" = here ]; then own_address=$sources; fi
     for source in $sources; do
       missing=$(printf '%s\n' $ports | select_rows port all "port!=$(select_rows 'port source' port "source=$source" <<< "$rules")" | xargs)
@@ -42,7 +45,8 @@ needs_ssh() {
 # Prints "PORT SOURCE DESCRIPTION" for each rule of one TCP port.
 list_rules() {
   aws ec2 describe-security-groups --group-ids "$security_group" --query "SecurityGroups[].IpPermissions[?IpProtocol == 'tcp' &&
-    FromPort == ToPort][].[FromPort, join('|', [UserIdGroupPairs[].GroupId, IpRanges[].join(' ', [CidrIp, Description || 'None'])][])]" |
+    FromPort == ToPort][].[FromPort, join('|', [UserIdGroupPairs[].GroupId, PrefixListIds[].PrefixListId,
+    IpRanges[].join(' ', [CidrIp, Description || 'None'])][])]" |
     awk -F '[\t|]' -v own="$security_group" '{for (i = 2; i <= NF; i++) if ($i != "") print $1, ($i == own ? "nodes" : $i)}'
 }
 
@@ -57,6 +61,7 @@ rule_sources() {
       address=$(curl -fsS --max-time 20 https://checkip.amazonaws.com) ||
         fail "Cannot find this machine's public IP address for SSH. Set network.administrators in the profile, and render again."
       echo "$address/32" ;;
+    admitted) echo "$2" ;;
     *) echo "$1" ;;
   esac
 }
@@ -83,6 +88,8 @@ make_security_group() {
     case $source in
       '') continue ;;
       nodes) source="UserIdGroupPairs=[{GroupId=$security_group}]" ;;
+      sg-*) source="UserIdGroupPairs=[{GroupId=$source}]" ;;
+      pl-*) source="PrefixListIds=[{PrefixListId=$source}]" ;;
       *) source="IpRanges=[{CidrIp=$source${description:+,Description=$description}}]" ;;
     esac
     ignore_error InvalidPermission.Duplicate retrying InvalidGroup.NotFound aws ec2 authorize-security-group-ingress --group-id "$security_group" \

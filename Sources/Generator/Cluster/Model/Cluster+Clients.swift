@@ -1,0 +1,54 @@
+package import Services
+import Text
+
+/// Who may reach the ports for clients.
+extension Cluster {
+  package var clientPorts: [IngressPort] { ingressPorts.filter(\.isForClients) }
+
+  /// By default, these are the ports that have a login.
+  package var portsOpenToVPC: [IngressPort] {
+    if !network.clients.isEmpty { return network.namesVPC ? clientPorts : [] }
+    return inheritsVPCAccess ? clientPorts : clientPorts.filter(\.hasLogin)
+  }
+
+  /// Whether the VPC reaches a port without a login only because it did before.
+  package var inheritsVPCAccess: Bool {
+    guard network.clients.isEmpty, createsSecurityGroup else { return false }
+    return clientPorts.filter { !$0.hasLogin }.contains { port in
+      switch inheritance.vpcAccess {
+      case .allPorts: true
+      case .ports(let ranges): ranges.contains { $0.contains(port.port) }
+      }
+    }
+  }
+
+  /// The port whose sources in AWS are the clients, if Kafka has no login and the profile names none.
+  ///
+  /// A missing output directory doesn't prove that a cluster is new, so only AWS knows whom it admits.
+  package var portOfUnnamedClients: Int? {
+    guard network.clients.isEmpty else { return nil }
+    let listeners: [Listener] = [externalClientListener] + clientListeners
+    return listeners.map(\.port.value).first { port in clientPorts.contains { $0.port == port && !$0.hasLogin } }
+  }
+
+  /// Whether the files admit no application to Kafka without a login, and leave it to the deployment to keep those that run.
+  package var awaitsClients: Bool { portOfUnnamedClients != nil && !inheritsVPCAccess }
+
+  /// What to do before an application can connect; nil if the files admit clients, or the user's security groups decide.
+  package var admissionAdvice: String? {
+    let closed: [String] = clientPorts.filter { !$0.hasLogin }.map { String($0.port) }
+    if closed.isEmpty || !network.clients.isEmpty || inheritsVPCAccess || !createsSecurityGroup { return nil }
+    return "To admit an application\(awaitsClients ? "" : " to port \(formattedList(closed))"), add its security group, "
+      + "prefix list or CIDR block to `network.clients` in the profile, or `vpc` for the whole VPC, and render again."
+  }
+
+  /// The rules for the sources that the profile names, each a port and a source such as `9092 10.0.0.0/16`.
+  package var openings: [String] {
+    if !createsSecurityGroup { return [] }
+    return SecurityGroupRule.all(of: self).compactMap { rule in rule.source.map { "\(rule.port) \($0)" } }
+      + (network.namesVPC ? clientPorts.map { "\($0.port) vpc" } : [])
+  }
+
+  /// Where applications connect from, for the generated pages.
+  package var clientPlace: String { network.clients.isEmpty && !awaitsClients ? "the VPC" : "`network.clients`" }
+}
