@@ -91,11 +91,12 @@ deployed_user_data() {
 
 # Plans the consequences of new launch templates, which any replacement instance would have.
 plan_deployment_risks() {
-  local broker=${BROKERS%% *} data acls
-  if [ -z "$INSTANCES" ] || is_approved; then return; fi
+  local broker=${BROKERS%% *} data file acls
+  if ! has_volumes_or_instances || is_approved; then return; fi
   data=$(deployed_user_data "$broker") || exit
   if [ "$(hash_user_data <<< "$data")" = "$(hash_user_data < "$(node "$broker" directory)/user-data.yaml")" ]; then return; fi
-  plan_broker_risks "$broker" "$(embedded_compose_file "$broker" <<< "$data")"
+  file=$(deployed_compose_file "$broker" "$data")
+  if [ "$file" ]; then plan_broker_risks "$broker" "$file"; elif [ "$name" != restore ]; then plan_unknown_retention; fi
   # The list may be in the bundle.
   acls=$(embedded_file acls <<< "$data")
   if [ "$acls" ]; then plan_acl_risks "$acls"; else plan_node_acl_risks "$(instances id state=running broker!=None | first)"; fi
@@ -170,12 +171,42 @@ plan_broker_risks() {
         if (!index(";" value(old, "SUPER_USERS") ";", ";" users[i] ";")) print users[i] " GETS ACCESS to everything, as a super user."
     }' <(echo "$old") -)
   plan_risks "$risks"
-  if [[ $risks = *'Kafka will DELETE'* ]]; then plan_timed_question "Kafka will delete the records or offsets that the plan lists. Apply it?"; fi
+  if [[ $risks = *'Kafka will DELETE'* ]]; then plan_deletion_question; fi
+}
+
+# `restore` has had its yes, and must not wait for another while Kafka is down.
+plan_deletion_question() { [ "$name" = restore ] || plan_question "Delete the records, offsets or backups that the plan lists?"; }
+
+# The history has this line for the last deployment, because nothing in AWS shows the retention of a deleted cluster.
+retention_line() {
+  echo "retention $(broker_settings < "broker-${BROKERS%% *}/docker-compose.yml" | sed -nE '/^(LOG_RETENTION|LOG_CLEANUP|OFFSETS_RET)/p' | hash_text)"
+}
+
+# deployed_compose_file BROKER USER_DATA: prints the compose file of that user-data. If it has none, prints that of an instance.
+deployed_compose_file() {
+  local broker instance
+  embedded_compose_file "$1" <<< "$2" | grep '' && return
+  while read -r -u 3 broker instance; do
+    if [ "$instance" ] && current_compose_file "$broker" "$instance" | grep ''; then return; fi
+  done 3<<< "$(instances broker,id broker!=None)"
+}
+
+# current_compose_file BROKER INSTANCE: a node that is down cannot show its file, so its user-data does.
+current_compose_file() {
+  time_limit=$(at_most 30) call_node "$2" cat /etc/kafka-node/docker-compose.yml 2> /dev/null || user_data "$2" | embedded_compose_file "$1"
+}
+
+plan_unknown_retention() {
+  if ! is_launched || has_recorded "$(retention_line)"; then return; fi
+  plan_step "Nothing shows how long the data volumes have kept their records and offsets. Kafka will DELETE those that the rendered files do not keep."
+  plan_deletion_question
 }
 
 # plan_backup_days OLD_DAYS
 plan_backup_days() {
-  if [[ $1 && $BACKUP_DAYS ]] && (($1 > BACKUP_DAYS)); then plan_risk "DELETE backups after $BACKUP_DAYS days instead of $1."; fi
+  [[ $1 && $BACKUP_DAYS ]] && (($1 > BACKUP_DAYS)) || return 0
+  plan_risk "DELETE backups after $BACKUP_DAYS days instead of $1."
+  plan_deletion_question
 }
 
 # plan_policy_risks ATTACHED: ATTACHED is a text with the ARNs of the managed policies that the nodes have.

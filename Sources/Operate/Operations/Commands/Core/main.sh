@@ -13,10 +13,11 @@ show_help() {
   echo "  - it can delete or repartition a topic's data, or overwrites a DNS record that does not point to the cluster;"
   echo "  - it hides DNS records with a new hosted zone, replaces a deleted CA, or replaces your instance profile at the first launch;"
   echo "  - launch runs on a terminal, and a subnet has no outbound internet access;"
-  echo "  - roll runs on a terminal, and lets Kafka delete records or starts an upgrade (it continues after five minutes without an answer);"
+  echo "  - it deletes records, offsets or backups sooner, starts an upgrade, revokes a user or an ACL, or closes a port to a client;"
+  echo "  - it leaves the volume behind that an instance holds;"
   echo "  - they cannot tell what is running, or whether it is yours;"
-  echo "  - the files are not based on what is deployed, and can lose data or widen access, as with a shorter retention or a removed user."
-  echo "Otherwise they continue, after a pause on a terminal if they will terminate or delete anything."
+  echo "  - the files are not based on what is deployed, and can lose data or widen access, as with fewer in-sync replicas."
+  echo "No answer means no. Without a question they continue, after a pause on a terminal if they will terminate or delete anything."
   echo "--verbose prints each AWS call. With USE_SSH=yes in the environment, nodes are reached over SSH if Systems Manager is denied."
 }
 

@@ -9,7 +9,6 @@ mkdir "$scratch/plan"
 : > "$scratch/plan/actions"
 : > "$scratch/plan/sentences"
 : > "$scratch/plan/questions"
-: > "$scratch/plan/timed-questions"
 : > "$scratch/plan/history"
 # Set by a plan that needs approval, unless the command asks a question of its own.
 needs_approval=''
@@ -69,13 +68,6 @@ require_planned() {
 # plan_question QUESTION [OPTION]: review_plan asks the question, unless the user gave OPTION (default: --yes). With `none`, it always asks.
 plan_question() { grep -qxF -e "${2:---yes} $1" "$scratch/plan/questions" || echo "${2:---yes} $1" >> "$scratch/plan/questions"; }
 
-# plan_timed_question QUESTION: for a change of `roll` that existing jobs apply without --yes. Some of them have a terminal, so the question
-# times out. A background process, as under `timeout`, cannot read the answer; ps marks the others with +.
-plan_timed_question() {
-  if [[ $name != roll || ! -t 0 ]] || has_option --yes || [[ $(ps -o stat= -p $$ 2> /dev/null || echo +) != *+* ]]; then return; fi
-  grep -qxF -e "$1" "$scratch/plan/timed-questions" || echo "$1" >> "$scratch/plan/timed-questions"
-}
-
 # review_plan [COMMAND...]: prints the plan, and returns once it is approved and still current. COMMAND asks a question of its own.
 review_plan() {
   local listed option question line
@@ -90,9 +82,6 @@ review_plan() {
   while read -r -u 3 option question; do
     confirm "$question" "$option"
   done 3< "$scratch/plan/questions"
-  while read -r -u 3 question; do
-    confirm_if_attended "$question" || break
-  done 3< "$scratch/plan/timed-questions"
   "${@:-pause_on_terminal}"
   load_resources
   [ "$(resource_ids)" = "$listed" ] || fail "the cluster's resources differ from those in the plan, so $refusal_outcome." \
@@ -103,7 +92,7 @@ review_plan() {
 
 # Gives the user time to read a plan that launches, terminates or deletes, if nothing was asked.
 pause_on_terminal() {
-  if [[ ! -t 0 || -s $scratch/plan/questions || -s $scratch/plan/timed-questions ]]; then return; fi
+  if [[ ! -t 0 || -s $scratch/plan/questions ]]; then return; fi
   if grep -qE '^(terminate|delete|revoke) ' "$scratch/plan/actions" && ! has_option --yes; then pause=20; fi
   if [ -z "$pause" ]; then return; fi
   log "Press Ctrl-C within $pause seconds to cancel."
@@ -116,7 +105,6 @@ reopen_plan() {
   refusal_outcome='only the first plan was applied'
   : > "$scratch/plan/sentences"
   : > "$scratch/plan/questions"
-  : > "$scratch/plan/timed-questions"
   : > "$scratch/plan/history"
 }
 
@@ -135,25 +123,10 @@ confirm() {
   if has_option "$option"; then return; fi
   printf '%s [y/N] ' "$1" >&2
   read -r answer || log
-  if [[ $answer = [yY]* ]]; then return; fi
+  # The user may not expect this question, and may have typed the next command already.
+  if [[ $answer =~ ^[yY]([eE][sS])?[[:space:]]*$ ]]; then return; fi
   if [ "$option" = none ]; then fail "cancelled. No option answers this question; to confirm, type y."; fi
   fail "cancelled. To confirm without a prompt, pass $option."
-}
-
-ANSWER_SECONDS=300
-
-# confirm_if_attended QUESTION: exits if the user answers anything but yes, and returns 1 if nobody answers.
-confirm_if_attended() {
-  local answer end=$((SECONDS + ANSWER_SECONDS))
-  log "Enter cancels. With no answer, roll continues in $((ANSWER_SECONDS / 60)) minutes; --yes skips this question."
-  printf '%s [y/N] ' "$1" >&2
-  # The end of the input is no answer, as with `ssh -tt`. SIGTTIN would stop a process that is in the background after all.
-  until answer=$(trap '' TTIN && read -r -t $((end > SECONDS ? end - SECONDS : 1)) answer 2> /dev/null && echo "$answer"); do
-    if ((SECONDS >= end)); then log $'\nNobody has answered, so roll continues.' && return 1; fi
-    sleep 1
-  done
-  # The user may not expect this question, and may have typed the next command already.
-  [[ $answer =~ ^[yY]([eE][sS])?$ ]] || fail "cancelled. To confirm without a prompt, pass --yes."
 }
 
 # confirm_exception QUESTION: asks about something that the plan did not foresee, so --yes does not answer it.

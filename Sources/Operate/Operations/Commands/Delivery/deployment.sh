@@ -77,6 +77,8 @@ apply() {
   create_ca
   launch_instances "$1"
   remember "up $BROKERS"
+  forget_lines '^retention '
+  remember "$(retention_line)"
   load_resources
   update_backup_tags
   record_requirements

@@ -91,9 +91,8 @@ plan_compose_changes() {
     echo "$current" > "$scratch/compose-$1"
     changes=$(list_changes "$current" "$(< "$(compose_file "$1")")")
   fi
-  if [ -z "$changes" ]; then return; fi
-  plan_step "The compose file of broker $1 changes: $changes."
-  plan_broker_risks "$1" "$current"
+  if [ "$changes" ]; then plan_step "The compose file of broker $1 changes: $changes."; fi
+  if [ "$(instance "$1")" ]; then plan_broker_risks "$1" "$(running_compose_file "$1")"; fi
 }
 
 # running_compose_file BROKER: follows plan_compose_changes, which saves the compose file of a node that answers in time.

@@ -5,7 +5,7 @@
 ##   It replaces each instance that lacks a fix that protects data, unless its address would change.
 ##   It first pulls any new container image on the running nodes, and restarts nothing if that fails. It only warns if a
 ##   new instance may succeed, because it gets other credentials, another proxy or another architecture.
-##   On a terminal, it asks before it lets Kafka delete records or starts an upgrade, and continues if nobody answers for five minutes.
+##   It asks before it lets Kafka delete records, or starts an upgrade.
 ##   After an upgrade there is no way back, except to restore the snapshots that it takes first.
 ##   --dry-run prints one line "BROKER ACTION" for each outdated broker, and the plan on standard error. It exits with
 ##   status 1 if the roll would be refused.

@@ -21,7 +21,7 @@ plan_stage() {
     run_phase check "The stage has not started, and nothing was changed"
     plan_step "Start the stage: $STAGE_PURPOSE."
     if [ "$STAGE_QUESTION" ]; then plan_question "$STAGE_QUESTION"; fi
-    if [[ $STAGE_NAME = upgrade-* ]]; then plan_timed_question "Start the upgrade?"; fi
+    if [[ $STAGE_NAME = upgrade-* ]]; then plan_question "Start the upgrade?"; fi
   fi
   case $STAGE_NAME:$REQUIRES in
     upgrade-release:*/protocol:*) plan_step "There is NO WAY BACK if this release has a newer ZooKeeper, except to restore the snapshots." ;;
