@@ -25,7 +25,7 @@ extension ClusterScript {
     if hasUI || cluster.forwardedListener != nil { parts.append(.forward) }
     parts += [.replace, .formerInstances, .successor, .backups, .backupChoice, .restore, .startOrder]
     parts += [.restoreResult, .roll, .fixes, .flush, .images, .move, .delete, .caRemoval]
-    if cluster.isSecured { parts.append(.renew) }
+    parts += cluster.isSecured ? [.renew, .revocation] : [.noRevocation]
     parts +=
       cluster.security?.parameter != nil ? [.caParameter] : [.noCaParameter] + (cluster.isSecured ? [.caFile] : [])
     if cluster.bundlePath != nil { parts.append(.uploadBundle) }
@@ -40,7 +40,7 @@ extension ClusterScript {
       .restoredData, .access, cluster.mode == .zookeeper || cluster.hasMigratingControllers ? .zookeeper : .controllers,
     ]
     if changesTopics { parts += [.createTopic, .topicPlan] }
-    if cluster.isSecured { parts.append(.authority) }
+    if cluster.isSecured { parts += [.authority, .splitAcls, .grants] }
     if grows { parts.append(.stageGrowth) }
     return parts + self.parts(of: stage) + [.nodeCalls, .main]
   }
@@ -74,6 +74,7 @@ extension CommandFile {
     name: StepFile.createTopic.name,
     text: StepFile.createTopic.text
   )
+  fileprivate static let splitAcls: Self = CommandFile(name: StepFile.splitAcls.name, text: StepFile.splitAcls.text)
   fileprivate static let kafka: Self = CommandFile(name: StepFile.kafka.name, text: StepFile.kafka.text)
 
   /// The comment in the file's first line, which the files from Bootstrap/Steps lack.

@@ -223,6 +223,7 @@ extension BootPart {
       $0.cluster.signalsStack && $0.cluster.isSecured
     },
     .functions(.acls) { $0.cluster.canCreateUsers(on: $0.node) },
+    .functions(.splitAcls) { $0.cluster.canCreateUsers(on: $0.node) },
     .functions(.fixedPasswords) {
       $0.cluster.canCreateUsers(on: $0.node) && $0.cluster.security?.mechanism != .scramSHA512
     },

@@ -211,8 +211,7 @@ extension ChangePlan.Group {
     case .nothing: nil
     case .launch: ChangePlan.launching(brokers, in: directory, cluster)
     case .users:
-      "`\(script) roll` applies the users and ACLs, and lists any that are no longer in the profile; "
-        + "they stay active until you delete them"
+      "`\(script) roll` applies the users and ACLs, and asks before it revokes any that the profile has dropped"
     case .restart where isOrdered:
       "on one broker at a time, copy broker-ID/docker-compose.yml to /etc/kafka-node/docker-compose.yml"
         + (parts.contains(.file(Security.aclsPath)) ? " and acls to \(Security.aclsPath)" : "")

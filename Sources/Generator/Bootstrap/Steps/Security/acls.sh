@@ -49,8 +49,7 @@ remove_acl() {
   fi
 }
 
-# Lists the users and ACLs that were removed from the profile but are still in Kafka. They are not deleted automatically, because a
-# client may still need them.
+# Lists the users and ACLs that Kafka has and the profile lacks. A node never deletes them unasked, because a client may need them.
 describe_stale_acls() {
   list_stale_acls |
     sed 's/^/no longer in the profile, but in effect until you run "sudo kafka-node users --remove": /'
@@ -69,18 +68,6 @@ list_acls() {
   else
     grep -v '^user ' /etc/kafka-node/acls
   fi
-}
-
-# Splits each line of kafka-acls options into several lines, each with one operation and one resource.
-split_acls() {
-  awk -F ' --' '
-    /^user / {print}
-    /^--/ {
-      names = $NF ~ /^resource-pattern-type/ ? " --" $NF : ""
-      for (i = 2; i <= NF; i++)
-        for (j = i + 1; j <= NF; j++)
-          if ($i ~ /^operation/ && $j !~ /^(operation|resource-)/) print $1 " --" $i " --" $j names
-    }'
 }
 
 read_acls() {
@@ -122,6 +109,9 @@ acls_as_options() {
 
 apply_acls() {
   local line refused=''
+  # .users-made also has those that were made by hand. `cluster.sh roll` revokes only what a profile has granted.
+  touch "$MOUNT/.users-granted"
+  split_acls < /etc/kafka-node/acls | sort -u -o "$MOUNT/.users-granted" - "$MOUNT/.users-granted"
   while read -r line; do
     has_new_acls <<< "$line" || continue
     # If Kafka rejects a user or an ACL, continue with the remaining lines.

@@ -72,6 +72,7 @@ apply() {
   planned_inputs=''
   tag_cluster_id
   remember_identity
+  save_grants
   deploy
   # A stack or module also deploys without the CA, but no new instance would start.
   create_ca

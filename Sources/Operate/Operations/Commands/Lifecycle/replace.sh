@@ -34,7 +34,7 @@ run_replace() {
   plan_outage "$1"
   plan_dns "$1"
   review_plan
-  if [ -z "$volume" ]; then create_blank_volume "$1"; fi
+  if [ "$volume" ]; then save_grants; else create_blank_volume "$1"; fi
   # A broker that had no instance may have one by now: the deployment of a blank volume launches it, and so does a group.
   if [[ $instance || ($volume && -z $(instance "$1")) ]]; then replace "$1" '' "$advice"; else wait_healthy; fi
   verify_brokers "$1" "$advice"

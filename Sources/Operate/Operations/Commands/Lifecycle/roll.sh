@@ -5,7 +5,7 @@
 ##   It replaces each instance that lacks a fix that protects data, unless its address would change.
 ##   It first pulls any new container image on the running nodes, and restarts nothing if that fails. It only warns if a
 ##   new instance may succeed, because it gets other credentials, another proxy or another architecture.
-##   It asks before it lets Kafka delete records, or starts an upgrade.
+##   It asks before it lets Kafka delete records, starts an upgrade, or revokes a user or ACL that the profile has dropped.
 ##   After an upgrade there is no way back, except to restore the snapshots that it takes first.
 ##   --dry-run prints one line "BROKER ACTION" for each outdated broker, and the plan on standard error. It exits with
 ##   status 1 if the roll would be refused.
@@ -39,8 +39,9 @@ run_roll() {
     is_unbalanced=yes
   fi
   plan_topic_changes
+  plan_revocation
   if is_dry_run; then
-    [[ $steps$missing || -s $scratch/unfixed ]] || echo "All brokers are up to date."
+    [[ $steps$missing$dropped_grants || -s $scratch/unfixed ]] || echo "All brokers are up to date."
     report_topics
   fi
   review_plan
@@ -64,6 +65,7 @@ run_roll() {
   finish_stage
   verify_deployment
   verify_brokers "$BROKERS"
+  revoke_dropped
   apply_topics
   if [ "$is_unbalanced" ]; then restore_leaders; fi
   check_backup_policy

@@ -105,7 +105,11 @@ wait_until_registered() {
 # shellcheck disable=SC2153  # node.env sets STEPS.
 users_step() { grep -oE '[a-z-]*users\b' <<< "$STEPS" | tail -n 1; }
 create_users() { if [ "$(users_step)" ]; then [ -e /etc/kafka-node/acls ] && kafka-node "$(users_step)"; fi; }
-update_users() { if [ "$(users_step)" ]; then kafka-node users | sed -n '/no longer in the profile/Ip'; fi; }
+# Prints those that were made by hand, because the roll revokes the others.
+update_users() {
+  if [ -z "$(users_step)" ]; then return; fi
+  kafka-node users | awk -F '": ' 'NR == FNR {granted[$0]; next} /[Nn]o longer in the profile/ && !($2 in granted)' <(echo && print_grants) -
+}
 
 # continue_reassignment BROKERS: starts a reassignment, or prints the progress of the current one. The plan is kept on the data volume.
 # Prints nothing once the reassignment is complete and --verify has removed the throttle.
