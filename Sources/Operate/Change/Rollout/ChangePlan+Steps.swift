@@ -28,10 +28,15 @@ extension ChangePlan {
       if isRunning && !rolls && !order.modifiesVolumes && files.contains(where: isDeployedToAWS) {
         steps.append("`\(launchCommand(in: directory, cluster))` deploys the new files to AWS")
       }
+      if isRunning && rollsForResources && !rollsForNodes {
+        steps.append("`\(script(in: directory)) roll` deploys the change to AWS")
+      }
       steps += ofNodes + order.ends
       if !order.topics.isEmpty { steps.append(applyingTopics(in: directory)) }
       if isRunning, let stack = changedAlarmStack {
-        steps.append("deploy the alarms: \(stack.deployCommand(in: directory))")
+        steps.append(
+          "`\(script(in: directory)) roll` deploys the alarms (without cluster.sh: \(stack.deployCommand(in: directory)))"
+        )
       }
       if rolls { steps.removeAll { order.partsOfRoll[$0] != nil } }
       return merging(repeatedCommandsIn: steps)
@@ -46,7 +51,14 @@ extension ChangePlan {
     }
 
     /// Whether a step runs `roll`, `relocate` or `restore`, each of which also deploys the files to AWS.
-    private var rolls: Bool {
+    private var rolls: Bool { rollsForNodes || rollsForResources }
+
+    private var rollsForResources: Bool {
+      guard case .byAction = strategy else { return false }
+      return order.changesResources && !files.isEmpty
+    }
+
+    private var rollsForNodes: Bool {
       if !order.relocatedBrokers.isEmpty { return true }
       return switch strategy {
       case .byAction:

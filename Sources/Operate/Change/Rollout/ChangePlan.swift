@@ -190,8 +190,8 @@ extension ChangePlan.Group {
     case .launch: "new"
     case .nothing where lacksDataFix: "no restart is needed, but only a new instance gets the fixes that protect data"
     case .nothing where modifiesVolume: "the change to the data volume needs no restart, but must be applied"
-    case .nothing where parts.isEmpty: "nothing to do; nothing on the running instance changes"
-    case .nothing: "nothing to do now; instances launched later get the new \(parts)"
+    case .nothing where parts.isEmpty: "no restart is needed; nothing on the running instance changes"
+    case .nothing: "no restart is needed; instances launched later get the new \(parts)"
     case .users: "the change to \(parts) needs no restart, but must be applied"
     case .restart where outdatesRecentInstance:
       "the change to \(parts) needs a restart. It undoes an earlier change, so an instance that was launched since then must be replaced"

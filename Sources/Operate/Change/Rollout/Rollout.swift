@@ -64,6 +64,12 @@ package struct Rollout: Sendable {
       )
     }
     let deployment = state?.deployment
+    if let deployment {
+      order.changesResources =
+        deployment.manifest.text(RenderManifest.backupDaysKey) != cluster.backupDays.map { String($0) }
+        || deployment.ingressRules.map { $0 != Set(cluster.openings) } == true
+        || deployment.kmsKey.map { $0 != cluster.security?.kmsKey ?? "" } == true
+    }
     let oldNodes = Dictionary((deployment?.nodes ?? []).map { ($0.id, $0) }) { first, _ in first }
     let acls = cluster.aclsFile
     // The oldest output has no version.

@@ -20,6 +20,8 @@ package struct RolloutPlan: Sendable {
   package private(set) var abandonsUpgrade: Bool = false
   /// See `RolloutSteps.partsOfRoll`.
   var partsOfRoll: [String: Procedure] = [:]
+  /// Whether the backups, the security group's rules or the CA's key change, which no node's files show.
+  var changesResources: Bool = false
   /// The brokers that move to another zone.
   var relocatedBrokers: [Int] = []
   /// Whether the plan must mention `stage`.

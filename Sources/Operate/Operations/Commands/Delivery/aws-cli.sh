@@ -35,7 +35,7 @@ plan_deploy() {
   plan_groups
   plan_group_completion
   plan_backup
-  if [ "$name" = launch ]; then plan_alarms; fi
+  if [[ $name = launch || $name = roll ]]; then plan_alarms; fi
 }
 
 plan_restore_deploy() {

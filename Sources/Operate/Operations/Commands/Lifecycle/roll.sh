@@ -1,6 +1,6 @@
 # The command `roll`.
 ## roll [--dry-run] [--new-image]
-##   Apply the rendered changes by restarting or replacing one broker at a time. Brokers that are down go first, and the
+##   Deploy all that launch would, and restart or replace one broker at a time. Brokers that are down go first, and the
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
 ##   It replaces each instance that lacks a fix that protects data, unless its address would change.
 ##   It first pulls any new container image on the running nodes, and restarts nothing if that fails. It only warns if a
@@ -31,6 +31,7 @@ run_roll() {
   plan_stage
   plan_deployment "$BROKERS"
   plan_dns "$missing $replaced"
+  plan_ca_key
   plan_brokers "$steps"
   plan_unfixed_brokers
   [[ $steps$missing || -s $scratch/unfixed ]] || plan_step "No broker needs a restart or a new instance."
@@ -41,7 +42,7 @@ run_roll() {
   plan_topic_changes
   plan_revocation
   if is_dry_run; then
-    [[ $steps$missing$dropped_grants || -s $scratch/unfixed ]] || echo "All brokers are up to date."
+    [[ $steps$missing$dropped_grants$alarm_action || -s $scratch/unfixed ]] || echo "All brokers are up to date."
     report_topics
   fi
   review_plan
@@ -49,6 +50,7 @@ run_roll() {
   prepare_topics
   begin_stage
   apply "$BROKERS"
+  ensure_ca_key
   pull_images deployed
   [ "$steps" ] || grow_file_systems
   run_phase deployed
@@ -68,6 +70,7 @@ run_roll() {
   revoke_dropped
   apply_topics
   if [ "$is_unbalanced" ]; then restore_leaders; fi
+  make_alarms
   check_backup_policy
   report_fixes
   report_topics

@@ -1,5 +1,5 @@
 # Creates, updates and deletes the stack that holds the alarms of a pasted cluster.
-# What make_alarms must do: `create`, `wait` or nothing.
+# What make_alarms must do: `create`, `update`, `wait` or nothing.
 alarm_action=''
 # The options that give the stack the backup policy's ID, once that is known.
 alarm_options=''
@@ -31,15 +31,24 @@ plan_alarms() {
       fi
       # If the alarms were added to the profile later, older instances send no metrics, which would fire them.
       for broker in $(instances broker "broker=$BROKERS"); do
-        if runs_rendered_files "$broker"; then continue; fi
-        plan_step "Create no alarms yet, because broker $broker runs older files. Run $self roll, and then this command again."
+        if [ "$name" = roll ] || runs_rendered_files "$broker"; then continue; fi
+        plan_step "Create no alarms yet, because broker $broker runs older files. $self roll updates it, and creates them."
         return
       done
       plan_action create "$ALARM_STACK" "Create the stack $ALARM_STACK, with the alarms of alarms.yaml."
       if has_option --no-wait; then plan_step "With --no-wait, the alarms can fire until the brokers are up."; fi
       alarm_action=create ;;
     CREATE_IN_PROGRESS | CREATE_FAILED | ROLLBACK_* | DELETE_*) alarm_action='wait' ;;
+    *_COMPLETE) plan_alarm_update ;;
   esac
+}
+
+plan_alarm_update() {
+  local deployed
+  deployed=$(aws cloudformation get-template --stack-name "$ALARM_STACK" --query TemplateBody)
+  if [ "$(hash_template <<< "$deployed")" = "$(hash_template < alarms.yaml)" ]; then return; fi
+  plan_action update "$ALARM_STACK" "Deploy alarms.yaml to the stack $ALARM_STACK, because the alarms have changed."
+  alarm_action=update
 }
 
 alarms_need_bucket() { (($(wc -c < alarms.yaml) > 51200)); }
@@ -51,6 +60,7 @@ alarm_deployment_command() {
 make_alarms() {
   local email error advice="All else is done. Read the stack's events in the CloudFormation console, delete it, and run $self $name again."
   if [ -z "$alarm_action" ]; then return; fi
+  if [ "$alarm_action" = update ]; then update_alarms "the alarms are OUT OF DATE" && return; fi
   if [ "$alarm_action" = create ] && ! error=$(deploy_alarm_stack create 2>&1 > /dev/null); then
     log "$error"
     [[ $error =~ $ACCESS_DENIED ]] || fail "could not create the stack $ALARM_STACK. $advice"
@@ -78,13 +88,17 @@ plan_backup_alarm() {
   plan_action update "$ALARM_STACK" "Deploy alarms.yaml to the stack $ALARM_STACK, because the policy of its backup alarm changes: $watched → ${1:-the new one}."
 }
 
-# update_backup_alarm POLICY: a failure only warns, because it must not stop a roll or a restore.
+# update_backup_alarm POLICY
 update_backup_alarm() {
-  local bucket=''
   alarm_options=${BACKUP_ALARM_PARAMETER:+--parameter-overrides $BACKUP_ALARM_PARAMETER=$1}
-  is_planned update "$ALARM_STACK" || return 0
+  if is_planned update "$ALARM_STACK" && [ "$alarm_action" != update ]; then update_alarms "a failed backup sends NO ALARM"; fi
+}
+
+# update_alarms CONSEQUENCE: a failure only warns, because it must not stop a roll or a restore.
+update_alarms() {
+  local bucket=''
   if alarms_need_bucket; then bucket=' --s3-bucket BUCKET'; elif deploy_alarm_stack update > /dev/null; then return; fi
-  log "Warning: a failed backup sends NO ALARM until an administrator runs: $(alarm_deployment_command)$bucket"
+  log "Warning: $1 until an administrator runs: $(alarm_deployment_command)$bucket"
 }
 
 plan_alarm_removal() {
