@@ -101,11 +101,11 @@ extension CommandContext {
         let original: [UInt8] = template.mapping?["UserData"]?.scalar.flatMap({ decodedBase64(Array($0.text.utf8)) }),
         (gunzipped(original) ?? original).normalizedText != text.normalizedText
       else { continue }
-      diagnostics.warning(
+      diagnostics.error(
         .editedFile,
-        "\(place)/user-data.yaml was edited by hand, and `render` overwrites it",
+        "\(place)/user-data.yaml was edited by hand, and `render` would overwrite it",
         at: nil,
-        help: "make the change in the profile, such as under `scripts` or `cloud_config`; see docs/cloud-config.md"
+        help: "make the change in the profile, such as under `scripts` or `cloud_config` (docs/cloud-config.md), and then delete this file"
       )
     }
   }

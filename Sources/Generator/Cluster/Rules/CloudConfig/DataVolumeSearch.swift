@@ -12,6 +12,8 @@ struct DataVolumeSearch {
   private static let formatters: Set<Substring> = [
     "mke2fs", "wipefs", "pvcreate", "parted", "sfdisk", "sgdisk", "cryptsetup", "blkdiscard",
   ]
+  /// The tools that overwrite a disk whatever their options are.
+  private static let erasers: Set<Substring> = ["mkfs", "mke2fs", "mkswap", "pvcreate", "blkdiscard", "shred", "dd"]
   /// The tools whose variables usually name a file or a network share.
   private static let otherTools: Set<Substring> = ["mount", "umount", "mkswap", "shred"]
   /// The programs that take a tool's name as the name of a package.
@@ -27,11 +29,16 @@ struct DataVolumeSearch {
     mountPoints = [mount, "\(mount)/"].map { $0.lowercased() }
   }
 
-  /// The indices of the lines that have such a command.
-  func indices(in text: UserText) -> [Int] {
+  /// The indices of the lines that certainly erase the data volume, because they name its device.
+  func erasingIndices(in text: UserText) -> [Int] { matches(in: text).filter(\.isCertain).map(\.index) }
+
+  /// The indices of the other lines that have such a command.
+  func doubtfulIndices(in text: UserText) -> [Int] { matches(in: text).filter { !$0.isCertain }.map(\.index) }
+
+  private func matches(in text: UserText) -> [(index: Int, isCertain: Bool)] {
     if text.kind == .data { return [] }
     var variables: [String: Target] = [:]
-    var found: [Int] = []
+    var found: [Int: Bool] = [:]
     let lines = text.lines.map { Self.commands(in: $0.text) }
     let run = zip(text.lines, lines).flatMap { line, commands in line.hereDocumentCommand == nil ? commands : [] }
     let (isRun, swapsOnDisk) = (ShellCommand.filesRun(by: run), swapsOnDisk(run.flatMap(Self.words)))
@@ -53,13 +60,20 @@ struct DataVolumeSearch {
         if isInFstab && target == .dataVolume || maySwapOnVolume
           || endangersVolume(words, target: target, variables: variables)
         {
-          found.append(index)
+          found[index] = found[index] == true || erases(words)
         }
         // Any word may be the name that an assignment, `for` or `read` sets.
         for word in words { variables["$\(word)"] = max(target, variables["$\(word)"] ?? target) }
       }
     }
-    return found
+    return found.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+  }
+
+  private func erases(_ words: [String]) -> Bool {
+    let tools: [Substring] = Self.tools(in: words)
+    let targets: [String] = tools.contains { $0 == "dd" } ? Array(words.drop { $0 != "of" }.prefix(2)) : words
+    let wipes: Bool = tools.contains { $0 == "wipefs" } && words.contains(where: ["-a", "-af", "-fa", "--all"].contains)
+    return (wipes || tools.contains(where: Self.erasers.contains)) && targets.contains(where: devices.prefix(2).contains)
   }
 
   private static func commands(in line: String) -> [ShellCommand] {

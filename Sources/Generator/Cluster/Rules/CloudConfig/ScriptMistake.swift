@@ -70,13 +70,21 @@ struct ScriptMistake {
         "\(wordStart)(cp|mv|curl|wget|tar|unzip)\(toArgument)(-[a-z]*([ocdpt]|c[a-z]*f)|--(output|directory|target)[a-z-]*)[ =]*[\"']?\(path)\(wordEnd)",
       ]
     }
+    let search: DataVolumeSearch = DataVolumeSearch(device: cluster.data.device, mount: cluster.data.mount.value)
     return [
+      ScriptMistake(
+        id: .scriptUsesDataVolume,
+        effect: "erases the data volume, \(cluster.data.device), and runs again on every new instance",
+        help: "remove it: the node formats and mounts the data volume itself",
+        severity: .error,
+        search: search.erasingIndices
+      ),
       ScriptMistake(
         id: .scriptUsesDataVolume,
         effect: "formats or mounts what may be the data volume, \(cluster.data.device) at \(cluster.data.mount.value). "
           + "It runs again on every new instance, where it can erase the broker's records",
         help: "remove it: the node formats and mounts the data volume itself. NVMe device names change between boots",
-        search: DataVolumeSearch(device: cluster.data.device, mount: cluster.data.mount.value).indices
+        search: search.doubtfulIndices
       ),
       ScriptMistake(
         id: .brokerCutOff,

@@ -11,8 +11,12 @@ extension Diagnostic.ID {
 struct AddressRangeRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let network = context.profile.delivery.network
-    checkBlocks(network.clients, "clients", into: &diagnostics)
-    checkBlocks(network.administrators, "administrators", into: &diagnostics)
+    let cluster: Cluster = context.cluster
+    // An error would block every change of a cluster that already admits these blocks.
+    let isNew: Bool = network.clients.contains { Self.isPublic($0.value) && !cluster.inheritance.clients.contains($0.value) }
+    let isFatal: Bool = isNew && cluster.createsSecurityGroup && !cluster.isFullySecured
+    checkBlocks(network.clients, "clients", isFatal ? .error : .warning, into: &diagnostics)
+    checkBlocks(network.administrators, "administrators", .warning, into: &diagnostics)
     checkOwnVPC(context, into: &diagnostics)
   }
 
@@ -38,7 +42,20 @@ struct AddressRangeRule: Rule {
     )
   }
 
-  private func checkBlocks(_ ranges: [Located<String>], _ key: String, into diagnostics: inout DiagnosticCollector) {
+  private static func isPublic(_ text: String) -> Bool {
+    AddressRange(text).map { range in !ContainerNetworks.privateRanges.contains { $0.contains(range) } } ?? false
+  }
+
+  private func checkBlocks(
+    _ ranges: [Located<String>],
+    _ key: String,
+    _ severity: Diagnostic.Severity,
+    into diagnostics: inout DiagnosticCollector
+  ) {
+    func report(_ message: String, at location: SourceRange?) {
+      let help: String = "list only the CIDR blocks of your own networks" + (severity == .error ? ", or add `security`" : "")
+      diagnostics.append(Diagnostic(severity, .openToTheWorld, message, at: location, help: help))
+    }
     let all = 1 << 32
     let sum = unionSize(ranges.compactMap { AddressRange($0.value)?.addresses })
     var isReported = false
@@ -53,24 +70,15 @@ struct AddressRangeRule: Rule {
         } else {
           "`\(range.value)` allows connections from 1/\(all / count) of all IPv4 addresses"
         }
-      warnOfPublicAccess(message, at: range.location, into: &diagnostics)
+      report(message, at: range.location)
     }
-    // Also warn if many small CIDR blocks together cover at least half of all IPv4 addresses.
+    // Also report if many small CIDR blocks together cover at least half of all IPv4 addresses.
     if !isReported && sum >= all / 2 {
-      warnOfPublicAccess(
+      report(
         "`network.\(key)` allows connections from \(sum * 100 / all)% of all IPv4 addresses",
-        at: ranges.first?.location,
-        into: &diagnostics
+        at: ranges.first?.location
       )
     }
-  }
-
-  private func warnOfPublicAccess(
-    _ message: String,
-    at location: SourceRange?,
-    into diagnostics: inout DiagnosticCollector
-  ) {
-    diagnostics.warning(.openToTheWorld, message, at: location, help: "list only the CIDR blocks of your own networks")
   }
 
   /// The number of addresses in the union of the ranges.

@@ -30,11 +30,16 @@ struct WrongUnitRule: Rule {
 
   func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
     let ofTopics = context.cluster.topics.flatMap { topic in
-      topic.config.map { (name: $0.name.value, value: $0.value, owner: " of topic `\(topic.name.value)`") }
+      topic.config.map { (name: $0.name.value, value: $0.value, topic: topic.name.value) }
     }
-    for (name, value, owner) in context.userProperties.map({ ($0.name, $0.value, "") }) + ofTopics {
+    for (name, value, topic) in context.userProperties.map({ ($0.name, $0.value, "") }) + ofTopics {
       guard let number = Int(value.value), let (problem, help) = doubt(about: number, of: name) else { continue }
-      diagnostics.warning(.wrongUnit, "`\(name)`\(owner) is \(problem)", at: value.location, help: help)
+      // An error would block every change of a cluster that already has this retention.
+      let isFatal: Bool =
+        ["retention.ms", "log.retention.ms"].contains(name) && number < 1_000
+        && context.cluster.inheritance.retentions[topic] != value.value
+      let message: String = "`\(name)`\(topic.isEmpty ? "" : " of topic `\(topic)`") is \(problem)"
+      diagnostics.append(Diagnostic(isFatal ? .error : .warning, .wrongUnit, message, at: value.location, help: help))
     }
   }
 
