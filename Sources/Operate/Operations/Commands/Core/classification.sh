@@ -136,7 +136,7 @@ classify_ownership() {
   if has_deployed_from_here; then
     ownership=own
     if [ "$CLUSTER_ID" ] || is_confirmed; then return; fi
-    if { runs_in_other_network && ! has_unnamed_confirmation; } || has_other_hosts or_skip 'the host names'; then ownership=disputed; fi
+    if runs_in_other_network || has_other_hosts or_skip 'the host names'; then ownership=disputed; fi
   elif [ -z "$DATA_VOLUMES$RESTORE_VOLUMES$INSTANCES" ]; then
     if was_prepared_elsewhere; then ownership=found; else ownership=own; fi
   elif has_other_hosts; then
@@ -164,13 +164,6 @@ remember_confirmation() {
   for id in $(confirmable_ids); do record_resource confirmed "$id"; done
 }
 
-# Versions 0.11 and 0.12 print a command that writes launched-in without naming a resource. The history then has the line `up` before the
-# line `history` from prepared-in, while a launch records them in the other order. It never covers instances outside the profile's VPC.
-has_unnamed_confirmation() {
-  if [[ $(recorded confirmed) || ($PROFILE_VPC && -z $(instances id "vpc=$PROFILE_VPC")) ]]; then return 1; fi
-  saved_history | awk '/^up / {up = 1} up && /^resource [^ ]+ history / {found = 1} END {exit !found}'
-}
-
 # A volume's ID is not recorded after an interruption, or by version 0.10. The volumes must then be unused, and have the host names.
 has_prepared_volumes() {
   if [[ $(all_volumes id) && -z $(all_volumes id | select_rows id all "id!=$(recorded volume)") ]]; then return; fi
@@ -185,8 +178,8 @@ runs_in_other_network() {
   [[ $(instances id vpc!=None) && $(recorded 'vpc security-group') && -z $(instances id "vpc=$(recorded vpc)") ]] && ! has_prepared_security_group
 }
 
-# Everybody who tries a shipped profile has the same host names.
-is_similar() { runs_own_user_data || { [ -z "$SHIPPED_NAME" ] && has_own_hosts; }; }
+# Everybody who tries a shipped profile has the same user-data and host names.
+is_similar() { [ -z "$SHIPPED_NAME" ] && { runs_own_user_data || has_own_hosts; }; }
 
 # Whether an instance has user-data that was rendered into this directory.
 runs_own_user_data() {
@@ -245,12 +238,6 @@ remember_classification() {
   local volume brokers
   # Another cluster's instances say nothing about this one.
   if is_disputed; then return; fi
-  if has_unnamed_confirmation; then
-    if [ -z "$CLUSTER_ID" ] && runs_in_other_network; then
-      plan_step "Warning: $(instances id | xargs) are not in the prepared network, but count as yours, because launched-in confirms the cluster."
-    fi
-    remember_confirmation
-  fi
   if [ -z "$CLUSTER_ID" ] && ! has_history && ! is_launched && ! is_new_cluster; then record_resource history found; fi
   case $cluster_state in
     launched) has_recorded_launch || remember_launch ;;

@@ -8,19 +8,19 @@
 #   id          whether it adds a new cluster_id to the cluster's resources
 #   launch      whether it records a launch for a cluster that has not run
 COMMAND_NEEDS='
-launch     own,found,disputed         pasted,similar         no   no   checked  added  yes
-roll       own,found,disputed         pasted,similar         no   no   checked  added  yes
-prepare    own,found,pasted,disputed  similar,unused         no   no   checked  -      no
-authority  own,found,disputed         pasted,similar,unused  no   no   checked  -      yes
-move       own,found,disputed         pasted,similar         no   no   checked  -      yes
-relocate   own,found,disputed         pasted,similar         no   no   checked  -      yes
-renew      own,found,disputed         pasted,similar         no   no   checked  -      yes
-replace    own,found,disputed         pasted,similar         no   no   checked  -      yes
-topics     own,found,disputed         pasted,similar         no   no   checked  -      yes
-start      own,found,disputed         pasted,similar         yes  no   -        -      yes
-stop       own,found,disputed         pasted,similar         yes  no   -        -      yes
-restore    own,found                  -                      no   yes  -        -      yes
-delete     own                        -                      yes  yes  -        -      no'
+launch     own,found         pasted,similar         no   no   checked  added  yes
+roll       own,found         pasted,similar         no   no   checked  added  yes
+prepare    own,found,pasted  similar,unused         no   no   checked  -      no
+authority  own,found         pasted,similar,unused  no   no   checked  -      yes
+move       own,found         pasted,similar         no   no   checked  -      yes
+relocate   own,found         pasted,similar         no   no   checked  -      yes
+renew      own,found         pasted,similar         no   no   checked  -      yes
+replace    own,found         pasted,similar         no   no   checked  -      yes
+topics     own,found         pasted,similar         no   no   checked  -      yes
+start      own,found         pasted,similar         yes  no   -        -      yes
+stop       own,found         pasted,similar         yes  no   -        -      yes
+restore    own,found         -                      no   yes  -        -      yes
+delete     own               -                      yes  yes  -        -      no'
 
 # command_has COLUMN=VALUE
 command_has() {
