@@ -10,8 +10,8 @@ services:
   zookeeper:
   broker:
   schema-registry:
-  rest-proxy: {on: [2], environment: {KAFKA_REST_PRODUCER_ACKS: all}} # the default, acks=1, can lose acknowledged records
-  ksql-server: {on: [3], environment: {KSQL_KSQL_STREAMS_ACKS: all}} # `on` lists the nodes that run a service
+  rest-proxy: {on: [2]} # `on` lists the nodes that run a service
+  ksql-server: {on: [3]}
   kafka-manager: # by default, a web UI runs on one node
 broker:
   num.partitions: 3 # default partition count of new topics

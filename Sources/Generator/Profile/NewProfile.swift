@@ -66,7 +66,7 @@ package struct NewProfile: Sendable {
   private var retentionExample: String {
     """
       # Kafka deletes records after 7 days. To change the retention, uncomment and edit this line:
-      # \(forgetsHours ? "log.retention.ms: 604800000" : "log.retention.hours: 168")
+      # log.retention.hours: 168
 
     """
   }
@@ -78,11 +78,6 @@ package struct NewProfile: Sendable {
       # To run fewer, list those that should stay under `services`; see docs/services.md.
 
       """
-  }
-
-  /// Whether the release can forget a time that is not in milliseconds.
-  private var forgetsHours: Bool {
-    Release.named(release).map { KnownIssue.resetOfTimeSettings.affects($0.number) } == true
   }
 
   private static let topicsOfProduction = "# Brokers create no topics on their own. List yours here; see docs/use.md.\n"
@@ -291,7 +286,7 @@ package struct NewProfile: Sendable {
     // listed there. That would change existing clusters.
     properties["connections.max.idle.ms"] = 300_000
     reasons += "\n# Kafka deletes only whole segments, so close them daily."
-    if forgetsHours { properties["log.roll.ms"] = 86_400_000 } else { properties["log.roll.hours"] = 24 }
+    properties["log.roll.hours"] = 24
     // Let consumers fetch from a replica in their own zone (KIP-392, Kafka 2.4 and later). Don't move this property to
     // `brokerProperties`, because an `--upstream` compose file may override the properties listed there.
     if let release = Release.named(release), release.number >= Version(5, 4, 0), !isForDevelopment {

@@ -24,7 +24,7 @@ extension ClusterScript {
     parts += cluster.forwardedListener == nil ? [.noTunnel] : [.tunnel, .tunnelSessions]
     if hasUI || cluster.forwardedListener != nil { parts.append(.forward) }
     parts += [.replace, .formerInstances, .successor, .backups, .backupChoice, .restore, .startOrder]
-    parts += [.restoreResult, .roll, .fixes, .flush, .images, .move, .delete, .caRemoval]
+    parts += [.restoreResult, .roll, .fixes, .flush, .uncleanElections, .images, .move, .delete, .caRemoval]
     parts += cluster.isSecured ? [.renew, .revocation] : [.noRevocation]
     parts +=
       cluster.security?.parameter != nil ? [.caParameter] : [.noCaParameter] + (cluster.isSecured ? [.caFile] : [])

@@ -30,19 +30,9 @@ package struct KnownIssue: Sendable {
     all.filter { $0.affects(version) }
   }
 
-  /// KAFKA-17584, which Kafka 3.7.2 fixes.
-  ///
-  /// The releases are those whose tags in github.com/confluentinc/kafka have the bug.
-  package static let resetOfTimeSettings: KnownIssue = KnownIssue(
-    Version(6, 0, 0)...Version(7, 7, 2),
-    description: "a change of a topic default with kafka-configs resets times in hours or minutes to 7 days",
-    remedy: "set `log.retention.ms` and `log.roll.ms` instead"
-  )
-
-  package func affects(_ version: Version) -> Bool { patches.contains { $0.contains(version) } }
+  private func affects(_ version: Version) -> Bool { patches.contains { $0.contains(version) } }
 
   private static let all = [
-    resetOfTimeSettings,
     // See `listeners` in cub.py (github.com/confluentinc/confluent-docker-utils) and in cmd/ub/ub.go (cp-docker-utils).
     KnownIssue(
       Version(8, 1, 0)...Version(8, 3, 0),

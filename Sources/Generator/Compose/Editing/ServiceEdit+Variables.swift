@@ -46,6 +46,7 @@ extension ServiceEdit {
       case .set, .address, .unlessSet, .unlessUserSet, .replacingIfSet: break
       }
     }
+    addMilliseconds(to: &variables)
     return variables.mapping
   }
 

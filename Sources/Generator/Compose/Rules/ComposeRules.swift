@@ -80,7 +80,6 @@ enum ComposeRules {
     static let everyService: [any Rule<ContainerSettings>] = [PropertiesEscapeRule(), MissingClassRule()]
     static let broker: [any Rule<ContainerSettings>] = [
       RetentionRule(),
-      TimeResetRule(),
       CompactionRule(),
       RecordSizeRule(),
       UncleanElectionRule(),

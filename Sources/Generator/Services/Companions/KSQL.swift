@@ -107,6 +107,8 @@ private func ksqlVariables(_ context: ServiceContext) -> [Variable] {
       .set("KSQL_KSQL_STREAMS_REPLICATION_FACTOR", factor),
     ]
   }
+  // `KSQL_KSQL_STREAMS_PRODUCER_ACKS` doesn't apply to INSERT statements (getProducerClientConfigProps of github.com/confluentinc/ksql).
+  variables += context.acknowledgements("KSQL_KSQL_STREAMS_ACKS")
   // The processing log and embedded Connect are optional features. Override the replication factors of their topics
   // only if the compose file already sets those variables.
   let topics = ["KSQL_LOGGING_PROCESSING_TOPIC"] + ["CONFIG", "OFFSET", "STATUS"].map { "CONNECT_\($0)_STORAGE" }

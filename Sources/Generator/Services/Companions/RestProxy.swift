@@ -28,7 +28,7 @@ extension Service {
           .address("KAFKA_REST_SCHEMA_REGISTRY_URL", context.url(of: .schemaRegistry)),
           // Give each REST Proxy a unique id, because a consumer exists only on the REST Proxy that created it.
           .set("KAFKA_REST_ID", text: context.runsOnSeveralNodes ? "rest-proxy-\(context.node.id)" : nil),
-        ]
+        ] + context.acknowledgements("KAFKA_REST_PRODUCER_ACKS")
     },
     isForNodes: false,
     // Anyone who can reach REST Proxy can use Kafka with these ACLs.

@@ -1,3 +1,6 @@
+import Catalog
+import YAML
+
 extension Service {
   /// The prefixes of the environment variables that configure the service's Kafka producer.
   ///
@@ -11,5 +14,12 @@ extension Service {
     case .ksqlServer, .ksqldbServer: ["KSQL_KSQL_STREAMS_", "KSQL_KSQL_STREAMS_PRODUCER_", "KSQL_PRODUCER_", "KSQL_"]
     default: []
     }
+  }
+}
+
+extension ServiceContext {
+  /// Sets acks=all, which producers default to only since Kafka 3.0 (KIP-679), so that a record survives the loss of its leader.
+  func acknowledgements(_ name: String) -> [Variable] {
+    cluster.hasPeers && cluster.release.number < Version(7, 0, 0) ? [Variable(name: name, value: .unlessSet("all"))] : []
   }
 }

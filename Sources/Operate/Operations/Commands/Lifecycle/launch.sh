@@ -34,6 +34,7 @@ run_launch() {
   if [[ $blank_brokers = *' '* || $remaining_volumes ]]; then wait_healthy '' start_blank_brokers; else wait_healthy; fi
   wait_for_users
   verify_brokers "$missing"
+  if [ "$blank_brokers" ]; then end_unclean_elections; fi
   make_alarms
   check_backup_policy
   echo "All brokers are up. To send a test record, run: $self connect"

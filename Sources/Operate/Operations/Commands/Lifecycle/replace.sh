@@ -40,6 +40,7 @@ run_replace() {
   verify_brokers "$1" "$advice"
   # The volume may be a blank one from this run, or from an interrupted one.
   verify_volume_tags "$advice"
+  if [ -z "$volume" ]; then end_unclean_elections; fi
 }
 
 check_replaceable() {

@@ -41,6 +41,7 @@ run_roll() {
   fi
   plan_topic_changes
   plan_revocation
+  plan_election_restarts
   if is_dry_run; then
     [[ $steps$missing$dropped_grants$alarm_action || -s $scratch/unfixed ]] || echo "All brokers are up to date."
     report_topics
@@ -67,6 +68,7 @@ run_roll() {
   finish_stage
   verify_deployment
   verify_brokers "$BROKERS"
+  end_unclean_elections
   revoke_dropped
   apply_topics
   if [ "$is_unbalanced" ]; then restore_leaders; fi

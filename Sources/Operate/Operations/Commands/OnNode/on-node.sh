@@ -37,6 +37,7 @@ elect_leaders() {
       sleep 5
     fi
     broker_defaults --alter --delete-config $setting > /dev/null || { echo "$setting may still be enabled" && return 1; }
+    date +%s > "$MOUNT/.elected"
   else
     if have_leaders "$1"; then return; fi
     # Ignore errors: the tool fails if any partition has no surviving replica.
@@ -44,6 +45,13 @@ elect_leaders() {
   fi
   sleep 5
   have_leaders "$1" || { echo "some partitions have no leader" && return 1; }
+}
+
+# Prints when this node last elected by that setting, and when its broker started, in seconds since 1970.
+print_election_times() {
+  local started
+  started=$(docker inspect -f '{{.State.StartedAt}}' broker) || return
+  echo "$(cat "$MOUNT/.elected" 2> /dev/null || echo 0) $(date -d "$started" +%s)"
 }
 
 # Like check_cluster, it succeeds even if it prints a problem.

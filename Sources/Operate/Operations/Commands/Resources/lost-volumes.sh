@@ -65,8 +65,9 @@ plan_blank_volumes() {
   log "No data volume found for broker ${1// /, }. If the volume exists but is untagged, cancel and tag it (docs/recover.md). With a" \
     "blank volume the broker replicates from the others. Records with no other replica are lost, unless $self restore lists a backup."
   plan_step "Give broker ${1// /, } a blank volume. Partitions whose last in-sync replica was on the lost volume get an unclean election."
-  # KAFKA-9625
-  if [[ $RELEASE = 5.3.* ]]; then log "After such an election, Kafka 2.3 keeps unclean elections on until you restart each broker."; fi
+  if keeps_unclean_elections; then
+    plan_step "Kafka 2.3 then keeps unclean elections on, so restart the other brokers, one at a time. prepare and --no-wait leave that to roll."
+  fi
   plan_question "Give broker ${1// /, } a blank volume?" --blank-volumes
 }
 
