@@ -82,6 +82,8 @@ package struct Cluster: Sendable {
 
   package let data: DataVolume
   package let network: Network
+  /// Whether the profile has `instance.metadata_hop_limit`.
+  let setsHopLimit: Bool
   package let operatingSystem: OperatingSystem
   /// The container image that provides Docker Compose if the operating system has no Compose package.
   package let composeImage: String

@@ -47,14 +47,21 @@ extension Cluster {
 
   /// The default hop limit of the instance metadata service.
   ///
-  /// A limit of 2 lets containers use the instance role, which only Kafka Connect needs. A secured cluster always
-  /// defaults to 1: a container with the role could read the CA's private key and impersonate any user.
+  /// A limit of 2 lets containers use the instance role, and so anyone who can reach Kafka Connect, which has no login. Only
+  /// connectors that already have the role keep it, and not in a secured cluster, where it can read the CA's private key.
   ///
   /// Source: Amazon EC2 user guide, "Configure the Instance Metadata Service options".
   private func metadataHopLimit(of nodes: [ClusterNode]) -> Int {
-    let usesRole = services.contains { placed in
-      placed.facts.service.usesInstanceRole && nodes.contains(where: placed.runs(on:))
-    }
-    return !isSecured && usesRole ? 2 : 1
+    runsOpenConnect(on: nodes) && nodes.contains { inheritance.connectorsWithRole.contains($0.id) } ? 2 : 1
+  }
+
+  private func runsOpenConnect(on nodes: [ClusterNode]) -> Bool {
+    !isSecured && services.contains { $0.facts.service.usesInstanceRole && nodes.contains(where: $0.runs(on:)) }
+  }
+
+  /// The brokers whose connectors get no role only by default, although running ones may have it.
+  package var brokersWithoutConnectorRole: [Int] {
+    if setsHopLimit { return [] }
+    return nodeGroups.filter { $0.metadataHopLimit == 1 && runsOpenConnect(on: $0.nodes) }.map { $0.nodes[0].id }
   }
 }

@@ -80,6 +80,7 @@ struct Resolver {
       inheritance: carryover.inheritance,
       data: dataVolume,
       network: network,
+      setsHopLimit: profile.instance.metadataHopLimit != nil,
       operatingSystem: profile.instance.operatingSystem.value,
       composeImage: profile.instance.composeImage?.value ?? ComposePlugin.image,
       rootVolume: rootVolume,

@@ -68,8 +68,7 @@ extension Schema {
       example: "2",
       description:
         "hop limit of the instance metadata service, 1 to 64; with 2 or more, every container can use the instance's IAM role",
-      ifOmitted:
-        "1. In a cluster without `security`, nodes that run `connect` use 2, because connectors may need the role"
+      ifOmitted: "1. Without `security`, a node that already runs `connect` with 2 keeps that"
     ),
     Key(
       "security_groups",

@@ -81,6 +81,9 @@ private func kafkaUIVariables(_ context: ServiceContext) -> [Variable] {
     .set("SPRING_SECURITY_USER_NAME", text: user),
     // The node generates the password at first boot, and Compose reads it from the `.env` file.
     .set("SPRING_SECURITY_USER_PASSWORD", text: "${\(password)}"),
+    // Both would list the topics, consumer groups and offsets without a login.
+    Variable(name: "KAFKA_CLUSTERS_0_METRICS_PROMETHEUSEXPOSE", value: .unlessSet(.string("false"))),
+    Variable(name: "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE", value: .unlessSet("health")),
   ] + (context.cluster.isFullySecured ? httpsVariables : [])
     + (context.cluster.isSecured ? [Variable(name: Service.readOnly, value: .unlessSet("true"))] : [])
 }

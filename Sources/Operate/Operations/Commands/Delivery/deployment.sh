@@ -29,6 +29,7 @@ plan_deployment() {
   local outdated
   load_deployment
   check_volumes
+  check_connector_role
   check_ca_exists
   plan_ca
   plan_deploy
@@ -46,6 +47,17 @@ plan_deployment() {
 check_volumes() {
   check_unambiguous "$blank_volumes"
   check_zones "$(volumes broker,id,zone)"
+}
+
+# `render` keeps the hop limit of running connectors, but a job may render into an empty directory.
+check_connector_role() {
+  local broker row limit
+  for broker in $CONNECT_WITHOUT_ROLE; do
+    row=$(next_template "$broker") || exit
+    limit=${row:+$(describe_template $row 'LaunchTemplateData.[MetadataOptions.HttpPutResponseHopLimit]')} || exit
+    [[ $limit != [2-9]* ]] || fail "the connectors of broker $broker can use its IAM role, and would lose it. Set" \
+      "instance.metadata_hop_limit to 2 to keep that, or else to 1, and render again."
+  done
 }
 
 # With `identity: volume`, a new instance claims any free data volume in its zone.
