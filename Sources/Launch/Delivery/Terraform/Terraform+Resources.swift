@@ -322,7 +322,9 @@ extension Terraform {
     let ignored: [YAMLNode] =
       ["final_snapshot", #"tags["kafka-restore"]"#, #"tags_all["kafka-restore"]"#]
       + (volume.volume.kmsKey == nil ? [] : ["kms_key_id"])
-    arguments["lifecycle"] = ["prevent_destroy": true, "ignore_changes": .sequence(ignored)]
+    arguments["lifecycle"] = [
+      "prevent_destroy": true, "ignore_changes": .sequence(ignored), "precondition": [Self.noPendingRestore],
+    ]
     // Make the volume depend on a resource that has a fixed name. If the Terraform state is lost, the apply then fails
     // with a name conflict before it can create a duplicate volume.
     let named =

@@ -110,6 +110,7 @@ package struct Terraform: Sendable {
     let cluster = stack.cluster
     var data = Mapping()
     if cluster.createsIAMRoles { data["aws_caller_identity"] = ["current": [:]] }
+    if cluster.claimsVolumes { data["aws_ebs_volumes"] = restoringVolumes }
     var subnets = Mapping()
     if stack.securityGroup != nil, cluster.network.vpc == nil || !stack.clientRules.isEmpty {
       subnets["chosen"] = [
@@ -204,6 +205,7 @@ package struct Terraform: Sendable {
       vpc["default"] = network.vpc.map { .string($0.value) } ?? .null
       variables["vpc"] = YAMLNode(.mapping(vpc))
     }
+    if stack.cluster.claimsVolumes { variables[Self.restoreVariable.key] = Self.restoreVariable.value }
     if stack.requiresClients {
       variables["clients"] = [
         "description":

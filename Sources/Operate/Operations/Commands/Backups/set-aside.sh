@@ -14,12 +14,14 @@ plan_set_aside() {
 
 # set_aside VOLUMES TIME: removes the broker tags from data volumes, so that no node claims them.
 set_aside() {
-  local volume broker
+  local volume broker started
   if [ -z "$1" ]; then return; fi
   for volume in $1; do
-    broker=$(volumes broker "id=$volume")
+    broker=$({ volumes broker "id=$volume" && restore_volumes broker "id=$volume"; } | first)
+    # Only a volume that no broker has used still has the data of its snapshot.
+    started=$(restore_volumes started "id=$volume" "id!=$(volumes id)" started!=None)
     [ "$broker" ] || fail "EC2 no longer lists $volume as a data volume. Run this command again."
-    tag_restore "$volume" "old/$broker/$2"
+    tag_restore "$volume" "old/$broker/$2${started:+/$started}"
   done
   # Untag all volumes in one call, so that an interruption cannot leave only some of them tagged.
   remove_tags "$1" kafka-broker-id kafka-backup

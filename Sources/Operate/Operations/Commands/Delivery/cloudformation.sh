@@ -40,7 +40,7 @@ is_deployed() { [ "$state" ] && ! is_stack_empty; }
 # Waits for the current stack operation. Does not wait for REVIEW_IN_PROGRESS, which never ends on its own.
 wait_for_stack() {
   while [[ $state = *_IN_PROGRESS* && $state != REVIEW* ]]; do
-    log_once "Waiting for an earlier operation on the stack to finish"
+    log_once "Waiting for an earlier operation on the stack to finish. One that waits for its brokers can take 30 minutes or more."
     sleep 10
     load_deployment
     # Reload the resources, because a rollback deletes volumes and instances.

@@ -1,6 +1,7 @@
 # Deploys with Terraform.
 # Terraform must never destroy these. Before a delete they are removed from its state.
 RETAINED_ADDRESSES='aws_ebs_volume|aws_kms_key'
+export TF_VAR_ignores_pending_restore=true
 
 # Sets `state` to the resource addresses in the Terraform state.
 load_deployment() {

@@ -1,6 +1,6 @@
 # The command `delete`.
 # What the plan has found (see plan_termination, plan_destroy and plan_data_deletion).
-terminated='' own_groups='' in_use='' volumes_to_delete='' deletion_time=''
+terminated='' own_groups='' in_use='' withheld='' volumes_to_delete='' deletion_time=''
 
 ## delete [--dry-run] [--and-data] [--no-snapshot]
 ##   Delete the cluster, after you type its name. Keeps the data volumes, and a hosted zone that you have created.
@@ -104,8 +104,10 @@ plan_data_deletion() {
   [ -z "$attached" ] || fail "${attached% *} is attached to ${attached#* }, which is not part of this cluster. Detach it first."
   deletion_time=$(now)
   in_use=$(volumes id | xargs)
-  volumes_to_delete=$(volumes broker,id,state | awk -v time="$deletion_time" '{print $1, $2, time, $3}' &&
-    restore_volumes broker,id,time,state "id!=$in_use")
+  withheld=$(list_withheld_volumes | xargs)
+  # `restore` starts the brokers with the newest snapshots first, so older data gets its snapshot earlier.
+  volumes_to_delete=$({ restore_volumes started,broker,id,time,state "id!=$in_use" | LC_ALL=C sort && volumes id,broker,id,id,state; } |
+    awk -v time="$deletion_time" -v current="$in_use $withheld" '{print $2, $3, (index(current, $3) ? time : $4), $5}')
   all_volumes broker,id,size,created,state | while read -r broker volume size created state; do
     manner='after a final snapshot'
     if has_option --no-snapshot || [ "$state" = error ]; then manner='WITHOUT A SNAPSHOT'; fi
@@ -118,6 +120,15 @@ plan_data_deletion() {
     # Amazon EBS pricing, standard snapshots in us-east-1.
     plan_step "At about 0.05 USD per GB of written data, the snapshots cost up to $(((size + 19) / 20)) USD a month."
   fi
+}
+
+# Prints the volumes that an interrupted restore holds back from their brokers, while it has started others. They belong to the same final
+# backup. An interrupted `delete` may have given them its time already.
+list_withheld_volumes() {
+  local times
+  times=$(restore_volumes time "id=$in_use")
+  if [ -z "$times" ]; then return; fi
+  { restore_volumes id role=new "broker!=$(volumes broker)" && restore_volumes id "time=$times" "broker!=$(volumes broker)"; } | sort -u
 }
 
 confirm_name() {
@@ -142,8 +153,8 @@ have_no_volumes() {
 delete_data() {
   local volume failed=''
   wait_until are_listed volumes "$in_use"
-  set_aside "$in_use" "$deletion_time"
-  wait_until are_listed restore_volumes "$in_use" role=old
+  set_aside "$(xargs <<< "$in_use $withheld")" "$deletion_time"
+  wait_until are_listed restore_volumes "$in_use $withheld" role=old
   has_option --no-snapshot || take_final_snapshots
   for volume in $(cut -d ' ' -f 2 <<< "$volumes_to_delete"); do
     if [ -z "$(restore_volumes id "id=$volume" instance=None)" ]; then aws ec2 wait volume-available --volume-ids "$volume" || true; fi

@@ -76,10 +76,23 @@ plan_replacement() {
     plan_action terminate "$instance" \
       "Replace broker $1: stop Kafka, terminate $instance, and wait for a new instance${volume:+ with the data volume $volume}.${2:+ $2}"
     if changes_address "$1"; then plan_step "The bootstrap address changes, because broker $1 advertises the address of its instance."; fi
+    plan_left_volume "$1" "$instance" "$volume"
     plan_successor "$1"
   else
     plan_new_instances "$1"
   fi
+}
+
+# plan_left_volume BROKER INSTANCE VOLUME: the tag may have been removed from the wrong one of two copies. Without VOLUME, the question about
+# a blank one suffices.
+plan_left_volume() {
+  local disk
+  disk=$(instances disk "id=$2" "disk!=None $3")
+  disk=${disk:+$(aws ec2 describe-volumes --filters "Name=volume-id,Values=$disk" --query "Volumes[?State != 'error'].[VolumeId]")}
+  if [ -z "$disk" ]; then return; fi
+  plan_step "Leave $disk behind, which $2 holds now. Records that only this volume has will be LOST to Kafka. To keep using it, cancel," \
+    "${3:+remove the tag kafka-broker-id from $3, }and run: aws ec2 create-tags --region $REGION --resources $disk --tags Key=kafka-broker-id,Value=$1"
+  if [ "$3" ]; then plan_question "Give broker $1 the volume $3 instead of $disk?"; fi
 }
 
 changes_address() { [[ $ADVERTISED_FIELD = Public* || ($ADVERTISED_FIELD && -z $(node "$1" address)) ]]; }
