@@ -77,10 +77,7 @@ enum Manual {
     }
     let own: [ManualQuery.Match] = matches.filter { $0.section.page == page.name }
     if let best = own.first, best.place == .wholeTitle { return [best.section] }
-    // The README of an earlier version can cite a section that has moved to another page.
-    let candidates: [[ManualQuery.Match]] = [
-      own.filter { $0.place.isTitle }, matches.filter { $0.place == .wholeTitle }, own, matches,
-    ]
+    let candidates: [[ManualQuery.Match]] = [own.filter { $0.place.isTitle }, own, matches]
     return (candidates.first { !$0.isEmpty } ?? []).map(\.section)
   }
 

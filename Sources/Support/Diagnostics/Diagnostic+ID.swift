@@ -78,8 +78,6 @@ extension Diagnostic.ID {
   package static let changeRestart: Self = .init("change-restart")
   package static let changeTopics: Self = .init("change-topics")
   package static let changeUsers: Self = .init("change-users")
-  /// Only version 0.7 reports this, and `findings` still explains it.
-  package static let codeOmitted: Self = .init("code-omitted")
   package static let composeWithoutServices: Self = .init("compose-without-services")
   package static let connectChanged: Self = .init("connect-changed")
   package static let connectImageChanged: Self = .init("connect-image-changed")

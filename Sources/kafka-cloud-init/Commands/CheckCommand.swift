@@ -28,13 +28,6 @@ enum CheckCommand {
       run.plan(of: changes, rendering).report(into: &run.diagnostics)
     }
     if let rendering = renderings.first(where: \.spreadsGroups) { checkTool(of: rendering, into: &run.diagnostics) }
-    if invocation.has(.json) {
-      var bytes: [UInt8] = []
-      run.diagnostics.appendJSON(to: &bytes)
-      try writeOutput(bytes)
-      return run.status
-    }
-    // These notes appear only in text output. Scripts may expect the JSON output to be an empty list for a valid profile.
     for rendering in renderings { rendering.rollout.order.route?.report(into: &run.diagnostics) }
     for rendering in run.hasErrors ? [] : renderings {
       rendering.cluster.reportImpliedServices(into: &run.diagnostics)
@@ -43,6 +36,12 @@ enum CheckCommand {
       rendering.cluster.suggestConsumerGroups(into: &run.diagnostics)
       rendering.cluster.reportPlaceholderEmail(into: &run.diagnostics)
       if run.hasOutput { run.reportNewCluster(rendering) }
+    }
+    if invocation.has(.json) {
+      var bytes: [UInt8] = []
+      run.diagnostics.appendJSON(to: &bytes)
+      try writeOutput(bytes)
+      return run.status
     }
     let status = run.finish()
     if status == .success { try printOutput("\(formattedList(renderings.map(\.cluster.name))): no errors\n") }

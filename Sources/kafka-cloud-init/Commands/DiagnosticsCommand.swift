@@ -10,7 +10,7 @@ enum DiagnosticsCommand {
     "findings",
     operand: Operand(
       "ID",
-      .choice(Kind.Words { Explanation.all.map(\.id) + formerIDs.keys }),
+      .choice(Kind.Words { Explanation.all.map(\.id) }),
       count: .optional,
       "The diagnostic id; omit it to list all"
     ),
@@ -20,11 +20,8 @@ enum DiagnosticsCommand {
     examples: [Example("findings zone-changed", "Explain `zone-changed`")]
   )
 
-  /// Maps diagnostic ids from earlier versions of this program to their current names.
-  private static let formerIDs: [String: Diagnostic.ID] = ["node-named-twice": .duplicateID]
-
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
-    let id = invocation.operands.first.map { formerIDs[$0]?.rawValue ?? $0 }
+    let id = invocation.operands.first
     let explanations = Explanation.all.filter { id == nil || $0.id == id }
     if invocation.has(.json) {
       try writeOutput(YAMLNode(.sequence(explanations.map(\.json))).jsonBytes)

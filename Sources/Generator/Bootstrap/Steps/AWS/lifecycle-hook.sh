@@ -21,8 +21,3 @@ call_hook() {
   aws autoscaling "$@" --auto-scaling-group-name "$GROUP" --lifecycle-hook-name in-service \
     --instance-id "$(instance_metadata instance-id)"
 }
-
-# kafka-cloud-init 0.1 called this step `in-service`.
-step_in-service() {
-  step_lifecycle-hook
-}

@@ -8,8 +8,3 @@ step_metadata() {
   done
   write_env "$lines"
 }
-
-# kafka-cloud-init 0.1 called this step `identity`.
-step_identity() {
-  step_metadata
-}

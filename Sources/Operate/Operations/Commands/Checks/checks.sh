@@ -117,7 +117,7 @@ resolve_image() {
     fail "found no AMI for $1 in $REGION. Set instance.image in the profile and render again."
 }
 
-# is_permitted SUBJECT COMMAND...: a cluster may be operated under the policy of an earlier version, which denies this call.
+# is_permitted SUBJECT COMMAND...: the policy may no longer cover a resource that the profile has dropped.
 is_permitted() {
   if [[ $("${@:2}" 2>&1) != *AccessDenied* ]]; then return; fi
   plan_step "Skip $1, because AWS denies $3 $4. iam/operator.json has the permissions."

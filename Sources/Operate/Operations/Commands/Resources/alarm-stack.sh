@@ -9,11 +9,9 @@ alarm_stack_status() {
     --query "Stacks[?StackStatus != 'DELETE_COMPLETE'].[StackStatus]"
 }
 
-can_read_alarm_stack() { [ "$ALARMS" ] && is_permitted 'the alarms' aws cloudformation describe-stacks --stack-name "$ALARM_STACK"; }
-
 plan_alarms() {
   local status broker existing
-  can_read_alarm_stack || return 0
+  [ "$ALARMS" ] || return 0
   status=$(alarm_stack_status)
   case $status in
     # An interrupted `deploy` can leave a stack whose change set was never executed.
@@ -80,7 +78,7 @@ make_alarms() {
 # plan_backup_alarm POLICY: POLICY is empty if the plan creates it. A new stack gets its ID from make_alarms.
 plan_backup_alarm() {
   local row status watched
-  [ "$BACKUP_ALARM_PARAMETER" ] && can_read_alarm_stack || return 0
+  [ "$BACKUP_ALARM_PARAMETER" ] || return 0
   row=$(or_empty 'does not exist' aws cloudformation describe-stacks --stack-name "$ALARM_STACK" \
     --query "Stacks[].[StackStatus, Parameters[?ParameterKey=='$BACKUP_ALARM_PARAMETER'] | [0].ParameterValue || 'none']")
   read -r status watched <<< "$row"
@@ -103,7 +101,7 @@ update_alarms() {
 
 plan_alarm_removal() {
   local status
-  can_read_alarm_stack || return 0
+  [ "$ALARMS" ] || return 0
   status=$(alarm_stack_status)
   if [ "$status" ]; then plan_action delete "$ALARM_STACK" "Delete the stack $ALARM_STACK, with the alarms."; fi
 }

@@ -6,10 +6,7 @@ own_records='' own_zones=''
 plan_dns_removal() {
   local current='' names
   own_records='' own_zones=''
-  if [[ $WRITES_DNS && $(load_private_zone 2>&1) = *AccessDenied* ]]; then
-    plan_step "Skip the DNS records, because AWS denies reading the hosted zone. iam/operator.json has the permissions."
-    return
-  elif [ "$PRIVATE_ZONE$HOSTED_ZONE$WRITES_DNS" ]; then
+  if [ "$PRIVATE_ZONE$HOSTED_ZONE$WRITES_DNS" ]; then
     load_hosted_zone
     current=$dns_zone
   fi

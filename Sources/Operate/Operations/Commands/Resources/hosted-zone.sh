@@ -5,7 +5,6 @@ unreserved_names=''
 plan_hosted_zone() {
   zone_action='' unreserved_names=''
   needs_hosted_zone || return 0
-  if [ "$HOSTED_ZONE" ] && has_volumes_or_instances && ! is_permitted 'the DNS records' aws route53 get-hosted-zone --id "$HOSTED_ZONE"; then return; fi
   load_hosted_zone
   # This call exits with the cause.
   if [[ $dns_zone && -z $zone_name ]]; then aws route53 get-hosted-zone --id "$dns_zone" > /dev/null && load_zone_details || exit; fi
