@@ -46,7 +46,7 @@ jobs:
             "https://download.swift.org/swift-$SWIFT-release/ubuntu2404/swift-$SWIFT-RELEASE/swift-$SWIFT-RELEASE-ubuntu24.04.tar.gz" |
             tar --extract --gzip --directory "$RUNNER_TEMP"
           echo "$RUNNER_TEMP/swift-$SWIFT-RELEASE-ubuntu24.04/usr/bin" >> "$GITHUB_PATH"
-      - run: make render && git diff --exit-code
+      - run: make render NOT_LAUNCHED=1 && git diff --exit-code
       - run: make test
   # Without Kafka's jars, the node pulls Confluent's images and checks out the real repository, so its user-data is unedited.
   boot:

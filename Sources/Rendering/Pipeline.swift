@@ -91,7 +91,10 @@ package struct Pipeline {
     if let deployment: Deployment = state?.deployment ?? state?.ignoredDeployment,
       let release: Release = tree.mapping?["release"]?.scalar.flatMap({ Release.named($0.text) })
     {
-      UpgradeRoute(from: deployment, toNewer: release)?.report(isNotLaunched: state?.isIgnored == true, into: &diagnostics)
+      UpgradeRoute(from: deployment, toNewer: release)?.report(
+        isNotLaunched: state?.isIgnored == true,
+        into: &diagnostics
+      )
     }
     return nil
   }

@@ -105,7 +105,8 @@ extension CommandContext {
         .editedFile,
         "\(place)/user-data.yaml was edited by hand, and `render` would overwrite it",
         at: nil,
-        help: "make the change in the profile, such as under `scripts` or `cloud_config` (docs/cloud-config.md), and then delete this file"
+        help:
+          "make the change in the profile, such as under `scripts` or `cloud_config` (docs/cloud-config.md), and then delete this file"
       )
     }
   }

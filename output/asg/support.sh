@@ -827,7 +827,8 @@ record_volume_id() {
   fi
 }
 
-# Kafka can't create its lock file in an immutable directory. This also runs before Docker restarts a previous volume's broker.
+# Holds back a blank volume or a copy: Kafka can't create its lock file in an immutable directory. This also runs before Docker
+# restarts a previous volume's broker.
 lock_if_blank() {
   if ! has_own_data; then
     step_directories
@@ -961,6 +962,8 @@ step_elect-leaders() {
     down=$(list_awaited)
     [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
     ask_peers elect_unclean
+  elif is_peer_listening; then
+    fail "another broker is up, but did not respond. Run this command again."
   fi
   # Take over from the runner, which could otherwise start the broker at the same time. It continues with `verify`.
   STEPS=${STEPS%verify*} boot_once

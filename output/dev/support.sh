@@ -675,7 +675,7 @@ step_kafka-manager() {
     curl -sSfm 20 -x '' -K - localhost:9000/clusters \
       --data-urlencode "zkHosts=$(docker exec kafka-manager printenv ZK_HOSTS)" \
       -d "name=$CLUSTER&kafkaVersion=2.2.0&securityProtocol=${SECURITY_PROTOCOL-PLAINTEXT}&pollConsumers=true" |
-    grep -oE 'Done!|already exists'
+    grep -oE 'Done!|already exists' || fail "Kafka Manager did not register the cluster. Run: sudo docker logs kafka-manager"
 }
 
 # $RUN/full and $RUN/stalled exist while the data volume is in that state. $RUN/stopped lists the containers to start once it works.

@@ -644,7 +644,8 @@ record_volume_id() {
   fi
 }
 
-# Kafka can't create its lock file in an immutable directory. This also runs before Docker restarts a previous volume's broker.
+# Holds back a blank volume or a copy: Kafka can't create its lock file in an immutable directory. This also runs before Docker
+# restarts a previous volume's broker.
 lock_if_blank() {
   if ! has_own_data; then
     step_directories
@@ -778,6 +779,8 @@ step_elect-leaders() {
     down=$(list_awaited)
     [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
     ask_peers elect_unclean
+  elif is_peer_listening; then
+    fail "another broker is up, but did not respond. Run this command again."
   fi
   # Take over from the runner, which could otherwise start the broker at the same time. It continues with `verify`.
   STEPS=${STEPS%verify*} boot_once
@@ -788,10 +791,10 @@ elect_unclean() (
   local alter='run_tool kafka-configs --entity-type brokers --entity-default --alter'
   # A running broker ignores the deletion (KAFKA-9625), and setting it to false would drop the topics' own settings (KAFKA-9254).
   # No trap runs after SIGKILL or a power loss, so warn first.
-  log "unclean elections stay on until you restart each broker. If this command fails or is interrupted, run it again," \
-    "so that it deletes the cluster-wide setting."
+  log "unclean elections stay on until each broker restarts, as with cluster.sh roll. If this command fails or is interrupted," \
+    "run it again, so that it deletes the cluster-wide setting."
   # shellcheck disable=SC2064  # the variable is gone when the trap runs
-  trap "$alter --delete-config unclean.leader.election.enable" EXIT
+  trap "$alter --delete-config unclean.leader.election.enable; date +%s > $MOUNT/.elected" EXIT
   $alter --add-config unclean.leader.election.enable=true
   sleep 5
 )
@@ -868,7 +871,7 @@ step_kafka-manager() {
     curl -sSfm 20 -x '' -K - localhost:9000/clusters \
       --data-urlencode "zkHosts=$(docker exec kafka-manager printenv ZK_HOSTS)" \
       -d "name=$CLUSTER&kafkaVersion=2.2.0&securityProtocol=${SECURITY_PROTOCOL-PLAINTEXT}&pollConsumers=true" |
-    grep -oE 'Done!|already exists'
+    grep -oE 'Done!|already exists' || fail "Kafka Manager did not register the cluster. Run: sudo docker logs kafka-manager"
 }
 
 # $RUN/full and $RUN/stalled exist while the data volume is in that state. $RUN/stopped lists the containers to start once it works.

@@ -68,10 +68,12 @@
 #   roll.sh              The command `roll`.
 #   fixes.sh             Replaces the instances that lack a fix that protects data.
 #   flush.sh             Gives the flush of each write only to nodes that can take it, and only after a yes.
+#   unclean-elections.sh Restarts the brokers of Kafka 2.3 after an unclean election.
 #   images.sh            Pulls new container images before a roll stops a broker.
 #   move.sh              The command `move`.
 #   delete.sh            The command `delete`.
 #   ca-removal.sh        Finds and deletes the CA and its KMS key, even if the profile no longer has them.
+#   no-revocation.sh     A cluster without `security` has no users or ACLs to revoke.
 #   no-ca-parameter.sh   Stands in for ca-parameter.sh, for a cluster without a CA in Parameter Store.
 #   no-topic-changes.sh  The command `topics`, for a profile without topics.
 #   replicas.sh          Changes replication factors.
@@ -212,6 +214,11 @@ SPRING_SETTINGS=''
 CLIENT_USERS=''
 CLIENT_PROTOCOL='PLAINTEXT'
 CLIENT_PORTS='9092'
+ADMITTING_PORTS='9092 8081'
+ADMISSION_ADVICE='To admit an application, add its security group, prefix list or CIDR block to `network.clients` in the profile, or `vpc` for the whole VPC, and render again.'
+AWAITS_CLIENTS='yes'
+CONNECT_WITHOUT_ROLE=''
+NAMES_VPC=''
 DATA_MOUNT='/data'
 DECODES_USER_DATA='yes'
 SSH_USER='ec2-user'
@@ -236,7 +243,7 @@ GROWTH_STEPS=''
 SCALING_GROUPS=''
 SLOWER_TYPES='standard sc1 st1 gp2'
 SECURITY_GROUPS=''
-RULES='vpc 9092 8081
+RULES='admitted 9092 8081
 here 22'
 INGRESS=''
 INSTANCE_PROFILE=''
@@ -560,7 +567,6 @@ mkdir "$scratch/plan"
 : > "$scratch/plan/actions"
 : > "$scratch/plan/sentences"
 : > "$scratch/plan/questions"
-: > "$scratch/plan/timed-questions"
 : > "$scratch/plan/history"
 # Set by a plan that needs approval, unless the command asks a question of its own.
 needs_approval=''
@@ -620,13 +626,6 @@ require_planned() {
 # plan_question QUESTION [OPTION]: review_plan asks the question, unless the user gave OPTION (default: --yes). With `none`, it always asks.
 plan_question() { grep -qxF -e "${2:---yes} $1" "$scratch/plan/questions" || echo "${2:---yes} $1" >> "$scratch/plan/questions"; }
 
-# plan_timed_question QUESTION: for a change of `roll` that existing jobs apply without --yes. Some of them have a terminal, so the question
-# times out. A background process, as under `timeout`, cannot read the answer; ps marks the others with +.
-plan_timed_question() {
-  if [[ $name != roll || ! -t 0 ]] || has_option --yes || [[ $(ps -o stat= -p $$ 2> /dev/null || echo +) != *+* ]]; then return; fi
-  grep -qxF -e "$1" "$scratch/plan/timed-questions" || echo "$1" >> "$scratch/plan/timed-questions"
-}
-
 # review_plan [COMMAND...]: prints the plan, and returns once it is approved and still current. COMMAND asks a question of its own.
 review_plan() {
   local listed option question line
@@ -641,9 +640,6 @@ review_plan() {
   while read -r -u 3 option question; do
     confirm "$question" "$option"
   done 3< "$scratch/plan/questions"
-  while read -r -u 3 question; do
-    confirm_if_attended "$question" || break
-  done 3< "$scratch/plan/timed-questions"
   "${@:-pause_on_terminal}"
   load_resources
   [ "$(resource_ids)" = "$listed" ] || fail "the cluster's resources differ from those in the plan, so $refusal_outcome." \
@@ -654,7 +650,7 @@ review_plan() {
 
 # Gives the user time to read a plan that launches, terminates or deletes, if nothing was asked.
 pause_on_terminal() {
-  if [[ ! -t 0 || -s $scratch/plan/questions || -s $scratch/plan/timed-questions ]]; then return; fi
+  if [[ ! -t 0 || -s $scratch/plan/questions ]]; then return; fi
   if grep -qE '^(terminate|delete|revoke) ' "$scratch/plan/actions" && ! has_option --yes; then pause=20; fi
   if [ -z "$pause" ]; then return; fi
   log "Press Ctrl-C within $pause seconds to cancel."
@@ -667,7 +663,6 @@ reopen_plan() {
   refusal_outcome='only the first plan was applied'
   : > "$scratch/plan/sentences"
   : > "$scratch/plan/questions"
-  : > "$scratch/plan/timed-questions"
   : > "$scratch/plan/history"
 }
 
@@ -686,25 +681,10 @@ confirm() {
   if has_option "$option"; then return; fi
   printf '%s [y/N] ' "$1" >&2
   read -r answer || log
-  if [[ $answer = [yY]* ]]; then return; fi
+  # The user may not expect this question, and may have typed the next command already.
+  if [[ $answer =~ ^[yY]([eE][sS])?[[:space:]]*$ ]]; then return; fi
   if [ "$option" = none ]; then fail "cancelled. No option answers this question; to confirm, type y."; fi
   fail "cancelled. To confirm without a prompt, pass $option."
-}
-
-ANSWER_SECONDS=300
-
-# confirm_if_attended QUESTION: exits if the user answers anything but yes, and returns 1 if nobody answers.
-confirm_if_attended() {
-  local answer end=$((SECONDS + ANSWER_SECONDS))
-  log "Enter cancels. With no answer, roll continues in $((ANSWER_SECONDS / 60)) minutes; --yes skips this question."
-  printf '%s [y/N] ' "$1" >&2
-  # The end of the input is no answer, as with `ssh -tt`. SIGTTIN would stop a process that is in the background after all.
-  until answer=$(trap '' TTIN && read -r -t $((end > SECONDS ? end - SECONDS : 1)) answer 2> /dev/null && echo "$answer"); do
-    if ((SECONDS >= end)); then log $'\nNobody has answered, so roll continues.' && return 1; fi
-    sleep 1
-  done
-  # The user may not expect this question, and may have typed the next command already.
-  [[ $answer =~ ^[yY]([eE][sS])?$ ]] || fail "cancelled. To confirm without a prompt, pass --yes."
 }
 
 # confirm_exception QUESTION: asks about something that the plan did not foresee, so --yes does not answer it.
@@ -1061,9 +1041,9 @@ advise_on_cluster_id() {
 
 # ==> history.sh <==
 # Records the cluster's history in the output directory.
-# The file launched-in ends a draft. So until an instance has run, `prepare` keeps the history in prepared-in.
+# `render` refuses --not-launched once the file launched-in exists. So until an instance has run, `prepare` keeps the history in prepared-in.
 history_file() {
-  if [ ! -e launched-in ] && command_has draft=kept && ! is_launched; then echo prepared-in; else echo launched-in; fi
+  if [ ! -e launched-in ] && command_has launch=no && ! is_launched; then echo prepared-in; else echo launched-in; fi
 }
 
 # remember LINE: adds LINE to the history. While a command is still planning, the line waits for the plan's approval.
@@ -1411,7 +1391,7 @@ resolve_image() {
     fail "found no AMI for $1 in $REGION. Set instance.image in the profile and render again."
 }
 
-# is_permitted SUBJECT COMMAND...: a cluster may be operated under the policy of an earlier version, which denies this call.
+# is_permitted SUBJECT COMMAND...: the policy may no longer cover a resource that the profile has dropped.
 is_permitted() {
   if [[ $("${@:2}" 2>&1) != *AccessDenied* ]]; then return; fi
   plan_step "Skip $1, because AWS denies $3 $4. iam/operator.json has the permissions."
@@ -1435,12 +1415,14 @@ plan_set_aside() {
 
 # set_aside VOLUMES TIME: removes the broker tags from data volumes, so that no node claims them.
 set_aside() {
-  local volume broker
+  local volume broker started
   if [ -z "$1" ]; then return; fi
   for volume in $1; do
-    broker=$(volumes broker "id=$volume")
+    broker=$({ volumes broker "id=$volume" && restore_volumes broker "id=$volume"; } | first)
+    # Only a volume that no broker has used still has the data of its snapshot.
+    started=$(restore_volumes started "id=$volume" "id!=$(volumes id)" started!=None)
     [ "$broker" ] || fail "EC2 no longer lists $volume as a data volume. Run this command again."
-    tag_restore "$volume" "old/$broker/$2"
+    tag_restore "$volume" "old/$broker/$2${started:+/$started}"
   done
   # Untag all volumes in one call, so that an interruption cannot leave only some of them tagged.
   remove_tags "$1" kafka-broker-id kafka-backup
@@ -1660,7 +1642,7 @@ classify_ownership() {
   if has_deployed_from_here; then
     ownership=own
     if [ "$CLUSTER_ID" ] || is_confirmed; then return; fi
-    if { runs_in_other_network && ! has_unnamed_confirmation; } || has_other_hosts or_skip 'the host names'; then ownership=disputed; fi
+    if runs_in_other_network || has_other_hosts or_skip 'the host names'; then ownership=disputed; fi
   elif [ -z "$DATA_VOLUMES$RESTORE_VOLUMES$INSTANCES" ]; then
     if was_prepared_elsewhere; then ownership=found; else ownership=own; fi
   elif has_other_hosts; then
@@ -1688,13 +1670,6 @@ remember_confirmation() {
   for id in $(confirmable_ids); do record_resource confirmed "$id"; done
 }
 
-# Versions 0.11 and 0.12 print a command that writes launched-in without naming a resource. The history then has the line `up` before the
-# line `history` from prepared-in, while a launch records them in the other order. It never covers instances outside the profile's VPC.
-has_unnamed_confirmation() {
-  if [[ $(recorded confirmed) || ($PROFILE_VPC && -z $(instances id "vpc=$PROFILE_VPC")) ]]; then return 1; fi
-  saved_history | awk '/^up / {up = 1} up && /^resource [^ ]+ history / {found = 1} END {exit !found}'
-}
-
 # A volume's ID is not recorded after an interruption, or by version 0.10. The volumes must then be unused, and have the host names.
 has_prepared_volumes() {
   if [[ $(all_volumes id) && -z $(all_volumes id | select_rows id all "id!=$(recorded volume)") ]]; then return; fi
@@ -1709,8 +1684,8 @@ runs_in_other_network() {
   [[ $(instances id vpc!=None) && $(recorded 'vpc security-group') && -z $(instances id "vpc=$(recorded vpc)") ]] && ! has_prepared_security_group
 }
 
-# Everybody who tries a shipped profile has the same host names.
-is_similar() { runs_own_user_data || { [ -z "$SHIPPED_NAME" ] && has_own_hosts; }; }
+# Everybody who tries a shipped profile has the same user-data and host names.
+is_similar() { [ -z "$SHIPPED_NAME" ] && { runs_own_user_data || has_own_hosts; }; }
 
 # Whether an instance has user-data that was rendered into this directory.
 runs_own_user_data() {
@@ -1769,12 +1744,6 @@ remember_classification() {
   local volume brokers
   # Another cluster's instances say nothing about this one.
   if is_disputed; then return; fi
-  if has_unnamed_confirmation; then
-    if [ -z "$CLUSTER_ID" ] && runs_in_other_network; then
-      plan_step "Warning: $(instances id | xargs) are not in the prepared network, but count as yours, because launched-in confirms the cluster."
-    fi
-    remember_confirmation
-  fi
   if [ -z "$CLUSTER_ID" ] && ! has_history && ! is_launched && ! is_new_cluster; then record_resource history found; fi
   case $cluster_state in
     launched) has_recorded_launch || remember_launch ;;
@@ -1786,7 +1755,7 @@ remember_classification() {
   esac
 }
 
-# A draft may have added brokers since its volumes were prepared. Prints nothing unless a complete history accounts for every volume.
+# The profile may have added brokers since its volumes were prepared. Prints nothing unless a complete history accounts for every volume.
 brokers_that_had_volumes() {
   if ! has_complete_history || [[ -z $(recorded volume) || $(stray_volumes) ]]; then return; fi
   load_snapshots
@@ -1930,25 +1899,25 @@ is_own_key() {
 #   restoring   whether it accepts an interrupted restore
 #   files       whether the rendered files must fit the running cluster; the other commands deploy nothing, or replace all data
 #   id          whether it adds a new cluster_id to the cluster's resources
-#   draft       whether a cluster that has not run stays a draft
+#   launch      whether it records a launch for a cluster that has not run
 COMMAND_NEEDS='
-launch     own,found,disputed         pasted,similar         no   no   checked  added  ended
-roll       own,found,disputed         pasted,similar         no   no   checked  added  ended
-prepare    own,found,pasted,disputed  similar,unused         no   no   checked  -      kept
-authority  own,found,disputed         pasted,similar,unused  no   no   checked  -      ended
-move       own,found,disputed         pasted,similar         no   no   checked  -      ended
-relocate   own,found,disputed         pasted,similar         no   no   checked  -      ended
-renew      own,found,disputed         pasted,similar         no   no   checked  -      ended
-replace    own,found,disputed         pasted,similar         no   no   checked  -      ended
-topics     own,found,disputed         pasted,similar         no   no   checked  -      ended
-start      own,found,disputed         pasted,similar         yes  no   -        -      ended
-stop       own,found,disputed         pasted,similar         yes  no   -        -      ended
-restore    own,found                  -                      no   yes  -        -      ended
-delete     own                        -                      yes  yes  -        -      kept'
+launch     own,found         pasted,similar         no   no   checked  added  yes
+roll       own,found         pasted,similar         no   no   checked  added  yes
+prepare    own,found,pasted  similar,unused         no   no   checked  -      no
+authority  own,found         pasted,similar,unused  no   no   checked  -      yes
+move       own,found         pasted,similar         no   no   checked  -      yes
+relocate   own,found         pasted,similar         no   no   checked  -      yes
+renew      own,found         pasted,similar         no   no   checked  -      yes
+replace    own,found         pasted,similar         no   no   checked  -      yes
+topics     own,found         pasted,similar         no   no   checked  -      yes
+start      own,found         pasted,similar         yes  no   -        -      yes
+stop       own,found         pasted,similar         yes  no   -        -      yes
+restore    own,found         -                      no   yes  -        -      yes
+delete     own               -                      yes  yes  -        -      no'
 
 # command_has COLUMN=VALUE
 command_has() {
-  [[ ,$(select_rows 'command trusts unattended stopped restoring files id draft' "${1%=*}" "command=$name" <<< "$COMMAND_NEEDS"), = *",${1#*=},"* ]]
+  [[ ,$(select_rows 'command trusts unattended stopped restoring files id launch' "${1%=*}" "command=$name" <<< "$COMMAND_NEEDS"), = *",${1#*=},"* ]]
 }
 
 # Loads the AWS resources before a command changes them, and verifies that they belong to this cluster.
@@ -2020,7 +1989,7 @@ check_id_unused() {
   if has_volumes_or_instances || [ "$RESTORE_VOLUMES" ]; then return; fi
   others=$(clusters_with_id kafka-cluster-id)
   [ -z "$others" ] || fail "the cluster $others already has the ID $CLUSTER_ID, so nothing was changed. If you have renamed that cluster," \
-    "restore its name. If this profile is a copy, set cluster_id: $(openssl rand -hex 4)QAC$(openssl rand -hex 5)A and draft: true in it, and render again."
+    "restore its name. If this profile is a copy, set cluster_id: $(openssl rand -hex 4)QAC$(openssl rand -hex 5)A in it, and render with --not-launched."
 }
 
 # plan_dependent_backups CONSEQUENCE: a backup policy selects volumes by the ID, so it may be the only one of a cluster with the same ID.
@@ -2171,8 +2140,8 @@ is_kafka_stopped() {
 
 # refuse_files STATE SUBJECT
 refuse_files() {
-  local advice="Get the output directory that was last deployed, from git or from the person who deployed it. If the profile has draft: true,"
-  advice+=" delete that line. Then render over that directory. If it is lost, see \"The output directory is lost\" in docs/recover.md."
+  local advice="Get the output directory that was last deployed, from git or from the person who deployed it. Then render over that directory,"
+  advice+=" without --not-launched. If it is lost, see \"The output directory is lost\" in docs/recover.md."
   print_fitting_commit "$1"
   fail "$2 $(describe_mismatch "$1"), and render has not checked that change. Nothing was changed. $advice"
 }
@@ -2320,11 +2289,12 @@ deployed_user_data() {
 
 # Plans the consequences of new launch templates, which any replacement instance would have.
 plan_deployment_risks() {
-  local broker=${BROKERS%% *} data acls
-  if [ -z "$INSTANCES" ] || is_approved; then return; fi
+  local broker=${BROKERS%% *} data file acls
+  if ! has_volumes_or_instances || is_approved; then return; fi
   data=$(deployed_user_data "$broker") || exit
   if [ "$(hash_user_data <<< "$data")" = "$(hash_user_data < "$(node "$broker" directory)/user-data.yaml")" ]; then return; fi
-  plan_broker_risks "$broker" "$(embedded_compose_file "$broker" <<< "$data")"
+  file=$(deployed_compose_file "$broker" "$data")
+  if [ "$file" ]; then plan_broker_risks "$broker" "$file"; elif [ "$name" != restore ]; then plan_unknown_retention; fi
   # The list may be in the bundle.
   acls=$(embedded_file acls <<< "$data")
   if [ "$acls" ]; then plan_acl_risks "$acls"; else plan_node_acl_risks "$(instances id state=running broker!=None | first)"; fi
@@ -2399,12 +2369,42 @@ plan_broker_risks() {
         if (!index(";" value(old, "SUPER_USERS") ";", ";" users[i] ";")) print users[i] " GETS ACCESS to everything, as a super user."
     }' <(echo "$old") -)
   plan_risks "$risks"
-  if [[ $risks = *'Kafka will DELETE'* ]]; then plan_timed_question "Kafka will delete the records or offsets that the plan lists. Apply it?"; fi
+  if [[ $risks = *'Kafka will DELETE'* ]]; then plan_deletion_question; fi
+}
+
+# `restore` has had its yes, and must not wait for another while Kafka is down.
+plan_deletion_question() { [ "$name" = restore ] || plan_question "Delete the records, offsets or backups that the plan lists?"; }
+
+# The history has this line for the last deployment, because nothing in AWS shows the retention of a deleted cluster.
+retention_line() {
+  echo "retention $(broker_settings < "broker-${BROKERS%% *}/docker-compose.yml" | sed -nE '/^(LOG_RETENTION|LOG_CLEANUP|OFFSETS_RET)/p' | hash_text)"
+}
+
+# deployed_compose_file BROKER USER_DATA: prints the compose file of that user-data. If it has none, prints that of an instance.
+deployed_compose_file() {
+  local broker instance
+  embedded_compose_file "$1" <<< "$2" | grep '' && return
+  while read -r -u 3 broker instance; do
+    if [ "$instance" ] && current_compose_file "$broker" "$instance" | grep ''; then return; fi
+  done 3<<< "$(instances broker,id broker!=None)"
+}
+
+# current_compose_file BROKER INSTANCE: a node that is down cannot show its file, so its user-data does.
+current_compose_file() {
+  time_limit=$(at_most 30) call_node "$2" cat /etc/kafka-node/docker-compose.yml 2> /dev/null || user_data "$2" | embedded_compose_file "$1"
+}
+
+plan_unknown_retention() {
+  if ! is_launched || has_recorded "$(retention_line)"; then return; fi
+  plan_step "Nothing shows how long the data volumes have kept their records and offsets. Kafka will DELETE those that the rendered files do not keep."
+  plan_deletion_question
 }
 
 # plan_backup_days OLD_DAYS
 plan_backup_days() {
-  if [[ $1 && $BACKUP_DAYS ]] && (($1 > BACKUP_DAYS)); then plan_risk "DELETE backups after $BACKUP_DAYS days instead of $1."; fi
+  [[ $1 && $BACKUP_DAYS ]] && (($1 > BACKUP_DAYS)) || return 0
+  plan_risk "DELETE backups after $BACKUP_DAYS days instead of $1."
+  plan_deletion_question
 }
 
 # plan_policy_risks ATTACHED: ATTACHED is a text with the ARNs of the managed policies that the nodes have.
@@ -2638,17 +2638,22 @@ run_launch() {
   verify_deployment
   if has_option --no-wait; then
     make_alarms
+    advise_on_clients
     return
   fi
   log "Waiting for the brokers. A first boot takes several minutes."
   if [[ $blank_brokers = *' '* || $remaining_volumes ]]; then wait_healthy '' start_blank_brokers; else wait_healthy; fi
   wait_for_users
   verify_brokers "$missing"
+  if [ "$blank_brokers" ]; then end_unclean_elections; fi
   make_alarms
   check_backup_policy
   echo "All brokers are up. To send a test record, run: $self connect"
   if [ "$TUNNEL_PORT" ]; then log "To connect from this machine, run: $self tunnel"; fi
+  advise_on_clients
 }
+
+advise_on_clients() { if [ "$ADMISSION_ADVICE" ]; then log "$ADMISSION_ADVICE Then run $self roll."; fi; }
 
 plan_launch_checks() {
   check_id_unused
@@ -2741,8 +2746,9 @@ plan_blank_volumes() {
   log "No data volume found for broker ${1// /, }. If the volume exists but is untagged, cancel and tag it (docs/recover.md). With a" \
     "blank volume the broker replicates from the others. Records with no other replica are lost, unless $self restore lists a backup."
   plan_step "Give broker ${1// /, } a blank volume. Partitions whose last in-sync replica was on the lost volume get an unclean election."
-  # KAFKA-9625
-  if [[ $RELEASE = 5.3.* ]]; then log "After such an election, Kafka 2.3 keeps unclean elections on until you restart each broker."; fi
+  if keeps_unclean_elections; then
+    plan_step "Kafka 2.3 then keeps unclean elections on, so restart the other brokers, one at a time. prepare and --no-wait leave that to roll."
+  fi
   plan_question "Give broker ${1// /, } a blank volume?" --blank-volumes
 }
 
@@ -3158,12 +3164,12 @@ client_blocks() {
   blocks=$(vpc_cidr_blocks "$1") || exit
   first <<< "$blocks"
   for block in $(sed 1d <<< "$blocks"); do
-    if { [ -z "$2" ] && ! may_have_run; } || [[ " $2 " = *" $block "* ]] || history_has "clients $block"; then
+    if { [ -z "$2" ] && ! may_have_run; } || [[ $NAMES_VPC || " $2 " = *" $block "* ]] || history_has "clients $block"; then
       # Record the block, so that it is admitted again after an interrupted launch or a delete.
       remember "clients $block"
       echo "$block"
     else
-      log_once "Note: clients in the VPC's block $block cannot connect. To admit them, list all client blocks in network.clients."
+      log_once "Note: clients in the VPC's block $block cannot connect. To admit them, add vpc to network.clients."
     fi
   done
 }
@@ -3299,6 +3305,7 @@ plan_deployment() {
   local outdated
   load_deployment
   check_volumes
+  check_connector_role
   check_ca_exists
   plan_ca
   plan_deploy
@@ -3316,6 +3323,17 @@ plan_deployment() {
 check_volumes() {
   check_unambiguous "$blank_volumes"
   check_zones "$(volumes broker,id,zone)"
+}
+
+# `render` keeps the hop limit of running connectors, but a job may render into an empty directory.
+check_connector_role() {
+  local broker row limit
+  for broker in $CONNECT_WITHOUT_ROLE; do
+    row=$(next_template "$broker") || exit
+    limit=${row:+$(describe_template $row 'LaunchTemplateData.[MetadataOptions.HttpPutResponseHopLimit]')} || exit
+    [[ $limit != [2-9]* ]] || fail "the connectors of broker $broker can use its IAM role, and would lose it. Set" \
+      "instance.metadata_hop_limit to 2 to keep that, or else to 1, and render again."
+  done
 }
 
 # With `identity: volume`, a new instance claims any free data volume in its zone.
@@ -3342,11 +3360,14 @@ apply() {
   planned_inputs=''
   tag_cluster_id
   remember_identity
+  save_grants
   deploy
   # A stack or module also deploys without the CA, but no new instance would start.
   create_ca
   launch_instances "$1"
   remember "up $BROKERS"
+  forget_lines '^retention '
+  remember "$(retention_line)"
   load_resources
   update_backup_tags
   record_requirements
@@ -3410,7 +3431,7 @@ plan_deploy() {
   plan_groups
   plan_group_completion
   plan_backup
-  if [ "$name" = launch ]; then plan_alarms; fi
+  if [[ $name = launch || $name = roll ]]; then plan_alarms; fi
 }
 
 plan_restore_deploy() {
@@ -3565,15 +3586,18 @@ kept_security_groups=''
 
 check_network() { security_group=$(find_security_group); }
 
-# Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address) or a CIDR block.
+# Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address), `admitted` (those
+# that reach the first port already), a CIDR block, a security group or a prefix list.
 plan_security_group() {
-  local rules='' kind ports sources source port missing own_address=''
+  local rules='' kind ports reached sources source port missing own_address=''
   if [ -z "$RULES" ]; then return; fi
   security_group=${security_group:-$(find_security_group)} missing_rules=''
   if [ "$security_group" ]; then rules=$(list_rules); else plan_step "Create the security group kafka-$CLUSTER."; fi
   while read -r kind ports; do
     if [ "$kind" = here ] && ! needs_ssh; then continue; fi
-    sources=$(rule_sources "$kind" "$(select_rows 'port source' source "port=$ports" source!=nodes <<< "$rules")")
+    reached=$ports
+    if [ "$kind" = admitted ]; then reached=${ports%% *}; fi
+    sources=$(rule_sources "$kind" "$(select_rows 'port source' source "port=$reached" source!=nodes <<< "$rules")")
     if [ "$kind" = here ]; then own_address=$sources; fi
     for source in $sources; do
       missing=$(printf '%s\n' $ports | select_rows port all "port!=$(select_rows 'port source' port "source=$source" <<< "$rules")" | xargs)
@@ -3601,7 +3625,8 @@ needs_ssh() {
 # Prints "PORT SOURCE DESCRIPTION" for each rule of one TCP port.
 list_rules() {
   aws ec2 describe-security-groups --group-ids "$security_group" --query "SecurityGroups[].IpPermissions[?IpProtocol == 'tcp' &&
-    FromPort == ToPort][].[FromPort, join('|', [UserIdGroupPairs[].GroupId, IpRanges[].join(' ', [CidrIp, Description || 'None'])][])]" |
+    FromPort == ToPort][].[FromPort, join('|', [UserIdGroupPairs[].GroupId, PrefixListIds[].PrefixListId,
+    IpRanges[].join(' ', [CidrIp, Description || 'None'])][])]" |
     awk -F '[\t|]' -v own="$security_group" '{for (i = 2; i <= NF; i++) if ($i != "") print $1, ($i == own ? "nodes" : $i)}'
 }
 
@@ -3616,6 +3641,7 @@ rule_sources() {
       address=$(curl -fsS --max-time 20 https://checkip.amazonaws.com) ||
         fail "Cannot find this machine's public IP address for SSH. Set network.administrators in the profile, and render again."
       echo "$address/32" ;;
+    admitted) echo "$2" ;;
     *) echo "$1" ;;
   esac
 }
@@ -3642,6 +3668,8 @@ make_security_group() {
     case $source in
       '') continue ;;
       nodes) source="UserIdGroupPairs=[{GroupId=$security_group}]" ;;
+      sg-*) source="UserIdGroupPairs=[{GroupId=$source}]" ;;
+      pl-*) source="PrefixListIds=[{PrefixListId=$source}]" ;;
       *) source="IpRanges=[{CidrIp=$source${description:+,Description=$description}}]" ;;
     esac
     ignore_error InvalidPermission.Duplicate retrying InvalidGroup.NotFound aws ec2 authorize-security-group-ingress --group-id "$security_group" \
@@ -3665,7 +3693,7 @@ find_security_group() {
   refuse_unrelated 'security group' "kafka-$CLUSTER"
 }
 
-# The history also has the groups in a draft's earlier VPCs. One that the profile now lists is the user's.
+# The history also has the groups in VPCs that were only prepared. One that the profile now lists is the user's.
 plan_security_group_removal() {
   local earlier group users
   security_group=$(find_security_group)
@@ -4138,7 +4166,6 @@ unreserved_names=''
 plan_hosted_zone() {
   zone_action='' unreserved_names=''
   needs_hosted_zone || return 0
-  if [ "$HOSTED_ZONE" ] && has_volumes_or_instances && ! is_permitted 'the DNS records' aws route53 get-hosted-zone --id "$HOSTED_ZONE"; then return; fi
   load_hosted_zone
   # This call exits with the cause.
   if [[ $dns_zone && -z $zone_name ]]; then aws route53 get-hosted-zone --id "$dns_zone" > /dev/null && load_zone_details || exit; fi
@@ -4366,10 +4393,7 @@ own_records='' own_zones=''
 plan_dns_removal() {
   local current='' names
   own_records='' own_zones=''
-  if [[ $WRITES_DNS && $(load_private_zone 2>&1) = *AccessDenied* ]]; then
-    plan_step "Skip the DNS records, because AWS denies reading the hosted zone. iam/operator.json has the permissions."
-    return
-  elif [ "$PRIVATE_ZONE$HOSTED_ZONE$WRITES_DNS" ]; then
+  if [ "$PRIVATE_ZONE$HOSTED_ZONE$WRITES_DNS" ]; then
     load_hosted_zone
     current=$dns_zone
   fi
@@ -4794,6 +4818,7 @@ print_required_access() {
     echo "Your security groups ($SECURITY_GROUPS) must allow these inbound TCP ports:"
     grep . <<< "$INGRESS" | while read -r source ports; do
       source=${source/vpc/the VPC}
+      source=${source/admitted/your applications}
       echo "  ${ports// /, } from ${source/nodes/the nodes}"
     done
   fi
@@ -5410,7 +5435,7 @@ dns_record() {
 
 # ==> alarm-stack.sh <==
 # Creates, updates and deletes the stack that holds the alarms of a pasted cluster.
-# What make_alarms must do: `create`, `wait` or nothing.
+# What make_alarms must do: `create`, `update`, `wait` or nothing.
 alarm_action=''
 # The options that give the stack the backup policy's ID, once that is known.
 alarm_options=''
@@ -5420,11 +5445,9 @@ alarm_stack_status() {
     --query "Stacks[?StackStatus != 'DELETE_COMPLETE'].[StackStatus]"
 }
 
-can_read_alarm_stack() { [ "$ALARMS" ] && is_permitted 'the alarms' aws cloudformation describe-stacks --stack-name "$ALARM_STACK"; }
-
 plan_alarms() {
   local status broker existing
-  can_read_alarm_stack || return 0
+  [ "$ALARMS" ] || return 0
   status=$(alarm_stack_status)
   case $status in
     # An interrupted `deploy` can leave a stack whose change set was never executed.
@@ -5442,15 +5465,24 @@ plan_alarms() {
       fi
       # If the alarms were added to the profile later, older instances send no metrics, which would fire them.
       for broker in $(instances broker "broker=$BROKERS"); do
-        if runs_rendered_files "$broker"; then continue; fi
-        plan_step "Create no alarms yet, because broker $broker runs older files. Run $self roll, and then this command again."
+        if [ "$name" = roll ] || runs_rendered_files "$broker"; then continue; fi
+        plan_step "Create no alarms yet, because broker $broker runs older files. $self roll updates it, and creates them."
         return
       done
       plan_action create "$ALARM_STACK" "Create the stack $ALARM_STACK, with the alarms of alarms.yaml."
       if has_option --no-wait; then plan_step "With --no-wait, the alarms can fire until the brokers are up."; fi
       alarm_action=create ;;
     CREATE_IN_PROGRESS | CREATE_FAILED | ROLLBACK_* | DELETE_*) alarm_action='wait' ;;
+    *_COMPLETE) plan_alarm_update ;;
   esac
+}
+
+plan_alarm_update() {
+  local deployed
+  deployed=$(aws cloudformation get-template --stack-name "$ALARM_STACK" --query TemplateBody)
+  if [ "$(hash_template <<< "$deployed")" = "$(hash_template < alarms.yaml)" ]; then return; fi
+  plan_action update "$ALARM_STACK" "Deploy alarms.yaml to the stack $ALARM_STACK, because the alarms have changed."
+  alarm_action=update
 }
 
 alarms_need_bucket() { (($(wc -c < alarms.yaml) > 51200)); }
@@ -5462,6 +5494,7 @@ alarm_deployment_command() {
 make_alarms() {
   local email error advice="All else is done. Read the stack's events in the CloudFormation console, delete it, and run $self $name again."
   if [ -z "$alarm_action" ]; then return; fi
+  if [ "$alarm_action" = update ]; then update_alarms "the alarms are OUT OF DATE" && return; fi
   if [ "$alarm_action" = create ] && ! error=$(deploy_alarm_stack create 2>&1 > /dev/null); then
     log "$error"
     [[ $error =~ $ACCESS_DENIED ]] || fail "could not create the stack $ALARM_STACK. $advice"
@@ -5481,7 +5514,7 @@ make_alarms() {
 # plan_backup_alarm POLICY: POLICY is empty if the plan creates it. A new stack gets its ID from make_alarms.
 plan_backup_alarm() {
   local row status watched
-  [ "$BACKUP_ALARM_PARAMETER" ] && can_read_alarm_stack || return 0
+  [ "$BACKUP_ALARM_PARAMETER" ] || return 0
   row=$(or_empty 'does not exist' aws cloudformation describe-stacks --stack-name "$ALARM_STACK" \
     --query "Stacks[].[StackStatus, Parameters[?ParameterKey=='$BACKUP_ALARM_PARAMETER'] | [0].ParameterValue || 'none']")
   read -r status watched <<< "$row"
@@ -5489,18 +5522,22 @@ plan_backup_alarm() {
   plan_action update "$ALARM_STACK" "Deploy alarms.yaml to the stack $ALARM_STACK, because the policy of its backup alarm changes: $watched → ${1:-the new one}."
 }
 
-# update_backup_alarm POLICY: a failure only warns, because it must not stop a roll or a restore.
+# update_backup_alarm POLICY
 update_backup_alarm() {
-  local bucket=''
   alarm_options=${BACKUP_ALARM_PARAMETER:+--parameter-overrides $BACKUP_ALARM_PARAMETER=$1}
-  is_planned update "$ALARM_STACK" || return 0
+  if is_planned update "$ALARM_STACK" && [ "$alarm_action" != update ]; then update_alarms "a failed backup sends NO ALARM"; fi
+}
+
+# update_alarms CONSEQUENCE: a failure only warns, because it must not stop a roll or a restore.
+update_alarms() {
+  local bucket=''
   if alarms_need_bucket; then bucket=' --s3-bucket BUCKET'; elif deploy_alarm_stack update > /dev/null; then return; fi
-  log "Warning: a failed backup sends NO ALARM until an administrator runs: $(alarm_deployment_command)$bucket"
+  log "Warning: $1 until an administrator runs: $(alarm_deployment_command)$bucket"
 }
 
 plan_alarm_removal() {
   local status
-  can_read_alarm_stack || return 0
+  [ "$ALARMS" ] || return 0
   status=$(alarm_stack_status)
   if [ "$status" ]; then plan_action delete "$ALARM_STACK" "Delete the stack $ALARM_STACK, with the alarms."; fi
 }
@@ -5656,7 +5693,8 @@ run_connect() {
     printf 'To test them, copy that directory to a machine in the VPC and run:\n\n'
     if [ "$topic" = first ]; then echo "    kcat -F kcat.conf -t first -C -e"; else echo "    kcat -F kcat.conf -L"; fi
   else
-    printf 'Applications in the VPC connect to these bootstrap servers, without TLS or authentication:\n\n    %s\n' "${listed:-$BOOTSTRAP_SERVERS}"
+    printf 'Applications connect to these bootstrap servers, without TLS or authentication:\n\n    %s\n' "${listed:-$BOOTSTRAP_SERVERS}"
+    advise_on_clients
   fi
   if [ "$ADVERTISED_FIELD" ]; then
     printf '\nThe examples use the addresses that port %s advertises. They can change when an instance is stopped or replaced.\n' "$ADVERTISED_PORT"
@@ -6400,12 +6438,13 @@ run_replace() {
   plan_outage "$1"
   plan_dns "$1"
   review_plan
-  if [ -z "$volume" ]; then create_blank_volume "$1"; fi
+  if [ "$volume" ]; then save_grants; else create_blank_volume "$1"; fi
   # A broker that had no instance may have one by now: the deployment of a blank volume launches it, and so does a group.
   if [[ $instance || ($volume && -z $(instance "$1")) ]]; then replace "$1" '' "$advice"; else wait_healthy; fi
   verify_brokers "$1" "$advice"
   # The volume may be a blank one from this run, or from an interrupted one.
   verify_volume_tags "$advice"
+  if [ -z "$volume" ]; then end_unclean_elections; fi
 }
 
 check_replaceable() {
@@ -6441,10 +6480,23 @@ plan_replacement() {
     plan_action terminate "$instance" \
       "Replace broker $1: stop Kafka, terminate $instance, and wait for a new instance${volume:+ with the data volume $volume}.${2:+ $2}"
     if changes_address "$1"; then plan_step "The bootstrap address changes, because broker $1 advertises the address of its instance."; fi
+    plan_left_volume "$1" "$instance" "$volume"
     plan_successor "$1"
   else
     plan_new_instances "$1"
   fi
+}
+
+# plan_left_volume BROKER INSTANCE VOLUME: the tag may have been removed from the wrong one of two copies. Without VOLUME, the question about
+# a blank one suffices.
+plan_left_volume() {
+  local disk
+  disk=$(instances disk "id=$2" "disk!=None $3")
+  disk=${disk:+$(aws ec2 describe-volumes --filters "Name=volume-id,Values=$disk" --query "Volumes[?State != 'error'].[VolumeId]")}
+  if [ -z "$disk" ]; then return; fi
+  plan_step "Leave $disk behind, which $2 holds now. Records that only this volume has will be LOST to Kafka. To keep using it, cancel," \
+    "${3:+remove the tag kafka-broker-id from $3, }and run: aws ec2 create-tags --region $REGION --resources $disk --tags Key=kafka-broker-id,Value=$1"
+  if [ "$3" ]; then plan_question "Give broker $1 the volume $3 instead of $disk?"; fi
 }
 
 changes_address() { [[ $ADVERTISED_FIELD = Public* || ($ADVERTISED_FIELD && -z $(node "$1" address)) ]]; }
@@ -6457,9 +6509,8 @@ plan_compose_changes() {
     echo "$current" > "$scratch/compose-$1"
     changes=$(list_changes "$current" "$(< "$(compose_file "$1")")")
   fi
-  if [ -z "$changes" ]; then return; fi
-  plan_step "The compose file of broker $1 changes: $changes."
-  plan_broker_risks "$1" "$current"
+  if [ "$changes" ]; then plan_step "The compose file of broker $1 changes: $changes."; fi
+  if [ "$(instance "$1")" ]; then plan_broker_risks "$1" "$(running_compose_file "$1")"; fi
 }
 
 # running_compose_file BROKER: follows plan_compose_changes, which saves the compose file of a node that answers in time.
@@ -7320,12 +7371,12 @@ are_restored_volumes_in_use() {
 # ==> roll.sh <==
 # The command `roll`.
 ## roll [--dry-run] [--new-image]
-##   Apply the rendered changes by restarting or replacing one broker at a time. Brokers that are down go first, and the
+##   Deploy all that launch would, and restart or replace one broker at a time. Brokers that are down go first, and the
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
 ##   It replaces each instance that lacks a fix that protects data, unless its address would change.
 ##   It first pulls any new container image on the running nodes, and restarts nothing if that fails. It only warns if a
 ##   new instance may succeed, because it gets other credentials, another proxy or another architecture.
-##   On a terminal, it asks before it lets Kafka delete records or starts an upgrade, and continues if nobody answers for five minutes.
+##   It asks before it lets Kafka delete records, starts an upgrade, or revokes a user or ACL that the profile has dropped.
 ##   After an upgrade there is no way back, except to restore the snapshots that it takes first.
 ##   --dry-run prints one line "BROKER ACTION" for each outdated broker, and the plan on standard error. It exits with
 ##   status 1 if the roll would be refused.
@@ -7351,6 +7402,7 @@ run_roll() {
   plan_stage
   plan_deployment "$BROKERS"
   plan_dns "$missing $replaced"
+  plan_ca_key
   plan_brokers "$steps"
   plan_unfixed_brokers
   [[ $steps$missing || -s $scratch/unfixed ]] || plan_step "No broker needs a restart or a new instance."
@@ -7359,8 +7411,10 @@ run_roll() {
     is_unbalanced=yes
   fi
   plan_topic_changes
+  plan_revocation
+  plan_election_restarts
   if is_dry_run; then
-    [[ $steps$missing || -s $scratch/unfixed ]] || echo "All brokers are up to date."
+    [[ $steps$missing$dropped_grants$alarm_action || -s $scratch/unfixed ]] || echo "All brokers are up to date."
     report_topics
   fi
   review_plan
@@ -7368,6 +7422,7 @@ run_roll() {
   prepare_topics
   begin_stage
   apply "$BROKERS"
+  ensure_ca_key
   pull_images deployed
   [ "$steps" ] || grow_file_systems
   run_phase deployed
@@ -7384,8 +7439,11 @@ run_roll() {
   finish_stage
   verify_deployment
   verify_brokers "$BROKERS"
+  end_unclean_elections
+  revoke_dropped
   apply_topics
   if [ "$is_unbalanced" ]; then restore_leaders; fi
+  make_alarms
   check_backup_policy
   report_fixes
   report_topics
@@ -7716,6 +7774,39 @@ check_flush_is_chosen() {
     "To decline, $NO_FLUSH. Then render again."
 }
 
+# ==> unclean-elections.sh <==
+# Restarts the brokers of Kafka 2.3 after an unclean election.
+# A running broker ignores the deletion of unclean.leader.election.enable (KAFKA-9625), so a later failure could lose records.
+keeps_unclean_elections() { [[ $RELEASE = 5.3.* && $BROKERS = *' '* ]]; }
+
+# Prints the brokers that have run since the last election, and fails if a node does not respond.
+brokers_with_unclean_elections() {
+  local broker instance rows=''
+  keeps_unclean_elections || return 0
+  while read -r -u 3 broker instance; do
+    rows+="$broker $(time_limit=$(at_most 30) call_node "$instance" print_election_times)"$'\n' || return
+  done 3<<< "$(instances broker,id state=running "broker=$BROKERS")"
+  awk 'NF == 3 { started[$1] = $3; if ($2 > elected) elected = $2 }
+    END { for (broker in started) if (elected && started[broker] <= elected) print broker }' <<< "$rows" | sort -n | xargs
+}
+
+plan_election_restarts() {
+  local brokers
+  brokers=$(brokers_with_unclean_elections 2> /dev/null) || return 0
+  if [ "$brokers" ]; then plan_step "Restart broker ${brokers// /, }, one at a time, because an election has left unclean elections on."; fi
+}
+
+end_unclean_elections() {
+  local brokers broker advice="Run $self roll, which restarts the brokers that still have unclean elections on."
+  brokers=$(brokers_with_unclean_elections) || fail "could not check whether unclean elections are on. $advice"
+  for broker in $brokers; do
+    wait_for_others "$broker" "$advice"
+    log "Broker $broker: restarting Kafka, which turns unclean elections off"
+    time_limit=3600 call_node "$(require_instance "$broker")" restart_kafka "$broker" "$(at_most 900)" >&2 || fail "the restart failed. $advice"
+    wait_healthy "$advice"
+  done
+}
+
 # ==> images.sh <==
 # Pulls new container images before a roll stops a broker.
 # The rows "BROKER ACTION IMAGE [PLATFORM]" that are yet to be pulled.
@@ -7870,7 +7961,7 @@ are_moved() {
 # ==> delete.sh <==
 # The command `delete`.
 # What the plan has found (see plan_termination, plan_destroy and plan_data_deletion).
-terminated='' own_groups='' in_use='' volumes_to_delete='' deletion_time=''
+terminated='' own_groups='' in_use='' withheld='' volumes_to_delete='' deletion_time=''
 
 ## delete [--dry-run] [--and-data] [--no-snapshot]
 ##   Delete the cluster, after you type its name. Keeps the data volumes, and a hosted zone that you have created.
@@ -7974,8 +8065,10 @@ plan_data_deletion() {
   [ -z "$attached" ] || fail "${attached% *} is attached to ${attached#* }, which is not part of this cluster. Detach it first."
   deletion_time=$(now)
   in_use=$(volumes id | xargs)
-  volumes_to_delete=$(volumes broker,id,state | awk -v time="$deletion_time" '{print $1, $2, time, $3}' &&
-    restore_volumes broker,id,time,state "id!=$in_use")
+  withheld=$(list_withheld_volumes | xargs)
+  # `restore` starts the brokers with the newest snapshots first, so older data gets its snapshot earlier.
+  volumes_to_delete=$({ restore_volumes started,broker,id,time,state "id!=$in_use" | LC_ALL=C sort && volumes id,broker,id,id,state; } |
+    awk -v time="$deletion_time" -v current="$in_use $withheld" '{print $2, $3, (index(current, $3) ? time : $4), $5}')
   all_volumes broker,id,size,created,state | while read -r broker volume size created state; do
     manner='after a final snapshot'
     if has_option --no-snapshot || [ "$state" = error ]; then manner='WITHOUT A SNAPSHOT'; fi
@@ -7988,6 +8081,15 @@ plan_data_deletion() {
     # Amazon EBS pricing, standard snapshots in us-east-1.
     plan_step "At about 0.05 USD per GB of written data, the snapshots cost up to $(((size + 19) / 20)) USD a month."
   fi
+}
+
+# Prints the volumes that an interrupted restore holds back from their brokers, while it has started others. They belong to the same final
+# backup. An interrupted `delete` may have given them its time already.
+list_withheld_volumes() {
+  local times
+  times=$(restore_volumes time "id=$in_use")
+  if [ -z "$times" ]; then return; fi
+  { restore_volumes id role=new "broker!=$(volumes broker)" && restore_volumes id "time=$times" "broker!=$(volumes broker)"; } | sort -u
 }
 
 confirm_name() {
@@ -8012,8 +8114,8 @@ have_no_volumes() {
 delete_data() {
   local volume failed=''
   wait_until are_listed volumes "$in_use"
-  set_aside "$in_use" "$deletion_time"
-  wait_until are_listed restore_volumes "$in_use" role=old
+  set_aside "$(xargs <<< "$in_use $withheld")" "$deletion_time"
+  wait_until are_listed restore_volumes "$in_use $withheld" role=old
   has_option --no-snapshot || take_final_snapshots
   for volume in $(cut -d ' ' -f 2 <<< "$volumes_to_delete"); do
     if [ -z "$(restore_volumes id "id=$volume" instance=None)" ]; then aws ec2 wait volume-available --volume-ids "$volume" || true; fi
@@ -8111,7 +8213,7 @@ plan_key_deletion() {
   own_ca_keys+=" $1"
 }
 
-# Deletes the parameter last, because a rerun needs it to find the KMS key. The policy of a draft without `security` allows none of this.
+# Deletes the parameter last, because a rerun needs it to find the KMS key. The policy of a profile without `security` allows none of this.
 delete_ca() {
   local key parameter
   if is_planned delete "$KEY_ALIAS"; then
@@ -8131,6 +8233,13 @@ is_ca_deleted() {
   local key
   { key=$(ca_key_of "$AUTHORITY_PARAMETER") && [ -z "$key" ]; } || unmet "Parameter Store still lists $AUTHORITY_PARAMETER"
 }
+
+# ==> no-revocation.sh <==
+# A cluster without `security` has no users or ACLs to revoke.
+dropped_grants=''
+plan_revocation() { :; }
+save_grants() { :; }
+revoke_dropped() { :; }
 
 # ==> no-ca-parameter.sh <==
 # Stands in for ca-parameter.sh, for a cluster without a CA in Parameter Store.
@@ -8211,7 +8320,7 @@ plan_stage() {
     run_phase check "The stage has not started, and nothing was changed"
     plan_step "Start the stage: $STAGE_PURPOSE."
     if [ "$STAGE_QUESTION" ]; then plan_question "$STAGE_QUESTION"; fi
-    if [[ $STAGE_NAME = upgrade-* ]]; then plan_timed_question "Start the upgrade?"; fi
+    if [[ $STAGE_NAME = upgrade-* ]]; then plan_question "Start the upgrade?"; fi
   fi
   case $STAGE_NAME:$REQUIRES in
     upgrade-release:*/protocol:*) plan_step "There is NO WAY BACK if this release has a newer ZooKeeper, except to restore the snapshots." ;;
@@ -8271,7 +8380,7 @@ run_stage_step() {
 check_stage_prepared() {
   if ! is_changing_quorum; then return; fi
   is_stage prepared || fail "the rendered files are a stage that only $self roll can start: $STAGE_PURPOSE. To repair the cluster" \
-    "first, check out the previous profile and output directory. If the cluster was never launched, add draft: true to the profile and render again."
+    "first, check out the previous profile and output directory. If the cluster was never launched, render with --not-launched."
 }
 
 # ==> stage-backups.sh <==
@@ -8367,6 +8476,7 @@ elect_leaders() {
       sleep 5
     fi
     broker_defaults --alter --delete-config $setting > /dev/null || { echo "$setting may still be enabled" && return 1; }
+    date +%s > "$MOUNT/.elected"
   else
     if have_leaders "$1"; then return; fi
     # Ignore errors: the tool fails if any partition has no surviving replica.
@@ -8374,6 +8484,13 @@ elect_leaders() {
   fi
   sleep 5
   have_leaders "$1" || { echo "some partitions have no leader" && return 1; }
+}
+
+# Prints when this node last elected by that setting, and when its broker started, in seconds since 1970.
+print_election_times() {
+  local started
+  started=$(docker inspect -f '{{.State.StartedAt}}' broker) || return
+  echo "$(cat "$MOUNT/.elected" 2> /dev/null || echo 0) $(date -d "$started" +%s)"
 }
 
 # Like check_cluster, it succeeds even if it prints a problem.
@@ -8624,7 +8741,11 @@ wait_until_registered() {
 # shellcheck disable=SC2153  # node.env sets STEPS.
 users_step() { grep -oE '[a-z-]*users\b' <<< "$STEPS" | tail -n 1; }
 create_users() { if [ "$(users_step)" ]; then [ -e /etc/kafka-node/acls ] && kafka-node "$(users_step)"; fi; }
-update_users() { if [ "$(users_step)" ]; then kafka-node users | sed -n '/no longer in the profile/Ip'; fi; }
+# Prints those that were made by hand, because the roll revokes the others.
+update_users() {
+  if [ -z "$(users_step)" ]; then return; fi
+  kafka-node users | awk -F '": ' 'NR == FNR {granted[$0]; next} /[Nn]o longer in the profile/ && !($2 in granted)' <(echo && print_grants) -
+}
 
 # continue_reassignment BROKERS: starts a reassignment, or prints the progress of the current one. The plan is kept on the data volume.
 # Prints nothing once the reassignment is complete and --verify has removed the throttle.
@@ -9155,10 +9276,11 @@ show_help() {
   echo "  - it can delete or repartition a topic's data, or overwrites a DNS record that does not point to the cluster;"
   echo "  - it hides DNS records with a new hosted zone, replaces a deleted CA, or replaces your instance profile at the first launch;"
   echo "  - launch runs on a terminal, and a subnet has no outbound internet access;"
-  echo "  - roll runs on a terminal, and lets Kafka delete records or starts an upgrade (it continues after five minutes without an answer);"
+  echo "  - it deletes records, offsets or backups sooner, starts an upgrade, revokes a user or an ACL, or closes a port to a client;"
+  echo "  - it leaves the volume behind that an instance holds;"
   echo "  - they cannot tell what is running, or whether it is yours;"
-  echo "  - the files are not based on what is deployed, and can lose data or widen access, as with a shorter retention or a removed user."
-  echo "Otherwise they continue, after a pause on a terminal if they will terminate or delete anything."
+  echo "  - the files are not based on what is deployed, and can lose data or widen access, as with fewer in-sync replicas."
+  echo "No answer means no. Without a question they continue, after a pause on a terminal if they will terminate or delete anything."
   echo "--verbose prints each AWS call. With USE_SSH=yes in the environment, nodes are reached over SSH if Systems Manager is denied."
 }
 

@@ -700,11 +700,6 @@ step_metadata() {
   write_env "$lines"
 }
 
-# kafka-cloud-init 0.1 called this step `identity`.
-step_identity() {
-  step_metadata
-}
-
 # Starts the broker, unless that could lose records.
 step_start() {
   has_free_space || fail "$FULL_MESSAGE"

@@ -34,7 +34,7 @@ package struct NewProfile: Sendable {
   package var isSecured = false
   package var users: [String] = []
   package var hostedZone: String?
-  /// Whether to write the cheapest cluster that works: a small instance, small volumes, only Kafka, and no backups.
+  /// Whether to write a cheap cluster: a small instance, small volumes, only Kafka, and no backups.
   package var isForDevelopment = false
   /// The services that run if the profile lists none.
   package var defaultServices: [String] = []
@@ -324,7 +324,7 @@ package struct NewProfile: Sendable {
       value: isSecured ? list(defaultServices.filter { !["schema-registry", "rest-proxy"].contains($0) }) : nil,
       comment: """
         You can add schema-registry, but then every user can delete any schema, even a removed one for up to 90 days.
-        # With rest-proxy, anyone who can reach its port can read and write every topic. See docs/secure.md.
+        # rest-proxy has no login: whatever runs on its node could read and write every topic. See docs/secure.md.
         """
     )
   }

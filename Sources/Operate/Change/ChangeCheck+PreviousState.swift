@@ -111,7 +111,8 @@ extension ChangeCheck {
       .draftChange,
       "`--not-launched` allows this change, which would \(consequence)",
       at: error?.location ?? cluster.location,
-      help: "if the cluster is running, don't deploy these files: restore the previous ones, and render without that option"
+      help:
+        "if the cluster is running, don't deploy these files: restore the previous ones, and render without that option"
     )
   }
 

@@ -154,7 +154,8 @@ extension ClusterScript {
   private static func parameters(of cluster: Cluster) -> String {
     let zones = cluster.nodes.zones.filter { cluster.network.subnet(in: $0) == nil }
     let ofGroup = cluster.createsSecurityGroup ? (cluster.network.vpc == nil ? ["Vpc"] : []) : []
-    let clients = cluster.createsSecurityGroup && (cluster.network.clients.isEmpty || cluster.network.namesVPC) ? ["Clients"] : []
+    let clients =
+      cluster.createsSecurityGroup && (cluster.network.clients.isEmpty || cluster.network.namesVPC) ? ["Clients"] : []
     let subnets = zones.map { "\(CloudFormation.parameter(ofSubnetIn: $0)):\($0)" }
     let volumes = (cluster.claimsVolumes ? cluster.nodeGroups : []).filter(\.canNameVolumes).flatMap(\.nodes).map {
       "\(CloudFormation.volumeKey($0.id))Id:\($0.id)"

@@ -5,7 +5,7 @@ import Catalog
 extension Option {
   static let dev = Option(
     "dev",
-    "Create the cheapest broker that works, to use from your machine with `cluster.sh tunnel`"
+    "Create one small broker without backups or passwords, to use from your machine with `cluster.sh tunnel`"
   )
   static let brokers = Option("brokers", value: Value("NUMBER"), "Number of brokers, one per instance; 3 by default")
   static let release = Option(
@@ -37,7 +37,11 @@ extension Option {
   static let vpc = Option("vpc", value: Value("ID"), "VPC for the new security group")
   static let subnets = Option("subnets", value: Value("IDS"), "Subnet ids, one per zone, in the order of `--zones`")
   static let securityGroups = Option("security-groups", value: Value("IDS"), "Ids of existing security groups")
-  static let clients = Option("clients", value: Value("SOURCES"), "CIDR blocks, security groups or prefix lists that clients connect from, or `vpc`")
+  static let clients = Option(
+    "clients",
+    value: Value("SOURCES"),
+    "CIDR blocks, security groups or prefix lists that clients connect from, or `vpc`"
+  )
   static let administrators = Option(
     "administrators",
     value: Value("RANGES"),

@@ -98,6 +98,8 @@ write_files:
           AUTH_TYPE: LOGIN_FORM
           SPRING_SECURITY_USER_NAME: admin
           SPRING_SECURITY_USER_PASSWORD: ${KAFKA_UI_PASSWORD}
+          KAFKA_CLUSTERS_0_METRICS_PROMETHEUSEXPOSE: 'false'
+          MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE: health
           JAVA_OPTS: -Xmx256m -XX:+ExitOnOutOfMemoryError
         ports: ['8080:8080']
         restart: unless-stopped
@@ -1181,6 +1183,8 @@ write_files:
         down=$(list_awaited)
         [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
         ask_peers elect_unclean
+      elif is_peer_listening; then
+        fail "another broker is up, but did not respond. Run this command again."
       fi
       STEPS=${STEPS%verify*} boot_once
     }

@@ -780,7 +780,7 @@ write_files:
         curl -sSfm 20 -x '' -K - localhost:9000/clusters \
           --data-urlencode "zkHosts=$(docker exec kafka-manager printenv ZK_HOSTS)" \
           -d "name=$CLUSTER&kafkaVersion=2.2.0&securityProtocol=${SECURITY_PROTOCOL-PLAINTEXT}&pollConsumers=true" |
-        grep -oE 'Done!|already exists'
+        grep -oE 'Done!|already exists' || fail "Kafka Manager did not register the cluster. Run: sudo docker logs kafka-manager"
     }
     FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
     STALL_MESSAGE="$MOUNT is stalled. Check the status of its EBS volume."

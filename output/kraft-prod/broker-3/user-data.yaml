@@ -816,6 +816,8 @@ write_files:
         down=$(list_awaited)
         [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
         ask_peers elect_unclean
+      elif is_peer_listening; then
+        fail "another broker is up, but did not respond. Run this command again."
       fi
       STEPS=${STEPS%verify*} boot_once
     }

@@ -64,7 +64,7 @@ services:
       KAFKA_REST_HOST_NAME: kafka-2.example.internal
       KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
       KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-      KAFKAREST_HEAP_OPTS: -Xmx256m -XX:+ExitOnOutOfMemoryError
       KAFKA_REST_PRODUCER_ACKS: all
+      KAFKAREST_HEAP_OPTS: -Xmx256m -XX:+ExitOnOutOfMemoryError
     ports: ['8082:8082']
     restart: unless-stopped

@@ -72,8 +72,8 @@ write_files:
           KAFKA_REST_HOST_NAME: kafka-2.example.internal
           KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
           KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-          KAFKAREST_HEAP_OPTS: -Xmx256m -XX:+ExitOnOutOfMemoryError
           KAFKA_REST_PRODUCER_ACKS: all
+          KAFKAREST_HEAP_OPTS: -Xmx256m -XX:+ExitOnOutOfMemoryError
         ports: ['8082:8082']
         restart: unless-stopped
 - path: /etc/kafka-node/node.env
@@ -831,14 +831,16 @@ write_files:
         down=$(list_awaited)
         [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
         ask_peers elect_unclean
+      elif is_peer_listening; then
+        fail "another broker is up, but did not respond. Run this command again."
       fi
       STEPS=${STEPS%verify*} boot_once
     }
     elect_unclean() (
       local alter='run_tool kafka-configs --entity-type brokers --entity-default --alter'
-      log "unclean elections stay on until you restart each broker. If this command fails or is interrupted, run it again," \
-        "so that it deletes the cluster-wide setting."
-      trap "$alter --delete-config unclean.leader.election.enable" EXIT
+      log "unclean elections stay on until each broker restarts, as with cluster.sh roll. If this command fails or is interrupted," \
+        "run it again, so that it deletes the cluster-wide setting."
+      trap "$alter --delete-config unclean.leader.election.enable; date +%s > $MOUNT/.elected" EXIT
       $alter --add-config unclean.leader.election.enable=true
       sleep 5
     )
@@ -892,7 +894,7 @@ write_files:
         curl -sSfm 20 -x '' -K - localhost:9000/clusters \
           --data-urlencode "zkHosts=$(docker exec kafka-manager printenv ZK_HOSTS)" \
           -d "name=$CLUSTER&kafkaVersion=2.2.0&securityProtocol=${SECURITY_PROTOCOL-PLAINTEXT}&pollConsumers=true" |
-        grep -oE 'Done!|already exists'
+        grep -oE 'Done!|already exists' || fail "Kafka Manager did not register the cluster. Run: sudo docker logs kafka-manager"
     }
     FULL_MESSAGE="$MOUNT is full. Enlarge the volume, or stop the producers and delete $MOUNT/reserve."
     STALL_MESSAGE="$MOUNT is stalled. Check the status of its EBS volume."

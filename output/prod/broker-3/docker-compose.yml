@@ -66,7 +66,7 @@ services:
       KSQL_KSQL_SCHEMA_REGISTRY_URL: http://schema-registry:8081
       KSQL_KSQL_INTERNAL_TOPIC_REPLICAS: 3
       KSQL_KSQL_STREAMS_REPLICATION_FACTOR: 3
-      KSQL_HEAP_OPTS: -Xmx1024m -XX:+ExitOnOutOfMemoryError
       KSQL_KSQL_STREAMS_ACKS: all
+      KSQL_HEAP_OPTS: -Xmx1024m -XX:+ExitOnOutOfMemoryError
     ports: ['8088:8088']
     restart: unless-stopped

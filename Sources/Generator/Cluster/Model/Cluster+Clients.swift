@@ -1,3 +1,4 @@
+import Diagnostics
 package import Services
 import Text
 
@@ -38,7 +39,8 @@ extension Cluster {
   package var admissionAdvice: String? {
     let closed: [String] = clientPorts.filter { !$0.hasLogin }.map { String($0.port) }
     if closed.isEmpty || !network.clients.isEmpty || inheritsVPCAccess || !createsSecurityGroup { return nil }
-    return "To admit an application\(awaitsClients ? "" : " to port \(formattedList(closed))"), add its security group, "
+    return
+      "To admit an application\(awaitsClients ? "" : " to port \(formattedList(closed))"), add its security group, "
       + "prefix list or CIDR block to `network.clients` in the profile, or `vpc` for the whole VPC, and render again."
   }
 

@@ -20,6 +20,7 @@ extension Service {
 extension ServiceContext {
   /// Sets acks=all, which producers default to only since Kafka 3.0 (KIP-679), so that a record survives the loss of its leader.
   func acknowledgements(_ name: String) -> [Variable] {
-    cluster.hasPeers && cluster.release.number < Version(7, 0, 0) ? [Variable(name: name, value: .unlessSet("all"))] : []
+    cluster.hasPeers && cluster.release.number < Version(7, 0, 0)
+      ? [Variable(name: name, value: .unlessSet("all"))] : []
   }
 }

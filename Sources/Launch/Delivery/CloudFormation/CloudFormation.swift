@@ -184,7 +184,8 @@ package enum CloudFormation {
         stack.requiresClients
         ? [
           "Type": "String", "AllowedPattern": "([0-9.]+/[0-9]+)?",
-          "Description": "CIDR block that can read and delete everything, or empty for none. Keep this value in later updates",
+          "Description":
+            "CIDR block that can read and delete everything, or empty for none. Keep this value in later updates",
         ]
         : [
           "Type": "String", "Description": "CIDR block that clients connect from; the default is that of a default VPC",

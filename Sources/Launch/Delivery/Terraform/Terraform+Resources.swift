@@ -290,7 +290,7 @@ extension Terraform {
     let needed =
       group.volumes.map { Self.volumeAddress($0.brokerID) }
       + (stack.securityGroup == nil ? [] : ["aws_vpc_security_group_egress_rule.all"])
-      + (stack.securityGroup?.rules.filter { $0.range == nil }.map { "\(Self.ruleType).\(Self.name(of: $0))" } ?? [])
+      + (stack.securityGroup?.rules.filter { $0.source == nil }.map { "\(Self.ruleType).\(Self.name(of: $0))" } ?? [])
       + (stack.cluster.createsIAMRoles ? ["aws_iam_role_policy.\(Self.roleKey(group.nodeGroup, stack.cluster))"] : [])
       + (stack.cluster.managedZone == nil ? [] : ["aws_route53_record.missing"])
     if !needed.isEmpty { arguments["depends_on"] = YAMLNode(.sequence(needed.map(YAMLNode.string))) }

@@ -15,12 +15,17 @@ extension Terraform {
 
   static let noPendingRestore: YAMLNode = [
     "condition": .string("${var.\(restoreVariable.key) || length(data.aws_ebs_volumes.restoring.ids) == 0}"),
-    "error_message": "A restore of this cluster is not finished. Run ./cluster.sh status, which prints how to finish it.",
+    "error_message":
+      "A restore of this cluster is not finished. Run ./cluster.sh status, which prints how to finish it.",
   ]
 
   /// The volumes that a restore has created, and not finished with; see `tag_restore` in set-aside.sh.
   var restoringVolumes: YAMLNode {
     let tags: [Tag] = Tag.identity(of: stack.cluster) + [Tag(key: "kafka-restore", value: "new/*")]
-    return ["restoring": ["filter": .sequence(tags.map { ["name": .string("tag:\($0.key)"), "values": [.string($0.value)]] })]]
+    return [
+      "restoring": [
+        "filter": .sequence(tags.map { ["name": .string("tag:\($0.key)"), "values": [.string($0.value)]] })
+      ]
+    ]
   }
 }

@@ -32,7 +32,8 @@ extension ClusterReadme {
       "Open CloudFormation › Create stack › Upload a template file, and choose `DIRECTORY/cloudformation.yaml`.",
       "Name the stack `\(cluster.stackName)`, choose the VPC and subnets, and acknowledge that it creates IAM resources.",
       !cluster.awaitsClients || !cluster.createsSecurityGroup
-        ? nil : "Leave `Clients` empty, or enter the CIDR block of your applications, which can then read and delete everything.",
+        ? nil
+        : "Leave `Clients` empty, or enter the CIDR block of your applications, which can then read and delete everything.",
       caStep(cluster), "Wait for `CREATE_COMPLETE`.",
     ])
   }

@@ -74,7 +74,8 @@ struct PasteSteps {
       let source: String =
         switch rule.source {
         case .named(let source): source
-        case .admitted: "your application's security group, which can then read and delete everything. Leave this rule out until you have one"
+        case .admitted:
+          "your application's security group, which can then read and delete everything. Leave this rule out until you have one"
         case .nodes, .vpc: "your VPC's CIDR block"
         }
       return "| \(formattedList(rule.ports.map(String.init))) | \(source) |"

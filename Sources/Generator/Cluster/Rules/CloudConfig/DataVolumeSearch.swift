@@ -72,8 +72,10 @@ struct DataVolumeSearch {
   private func erases(_ words: [String]) -> Bool {
     let tools: [Substring] = Self.tools(in: words)
     let targets: [String] = tools.contains { $0 == "dd" } ? Array(words.drop { $0 != "of" }.prefix(2)) : words
-    let wipes: Bool = tools.contains { $0 == "wipefs" } && words.contains(where: ["-a", "-af", "-fa", "--all"].contains)
-    return (wipes || tools.contains(where: Self.erasers.contains)) && targets.contains(where: devices.prefix(2).contains)
+    let wipes: Bool =
+      tools.contains { $0 == "wipefs" } && words.contains(where: ["-a", "-af", "-fa", "--all"].contains)
+    return (wipes || tools.contains(where: Self.erasers.contains))
+      && targets.contains(where: devices.prefix(2).contains)
   }
 
   private static func commands(in line: String) -> [ShellCommand] {

@@ -13,7 +13,9 @@ struct AddressRangeRule: Rule {
     let network = context.profile.delivery.network
     let cluster: Cluster = context.cluster
     // An error would block every change of a cluster that already admits these blocks.
-    let isNew: Bool = network.clients.contains { Self.isPublic($0.value) && !cluster.inheritance.clients.contains($0.value) }
+    let isNew: Bool = network.clients.contains {
+      Self.isPublic($0.value) && !cluster.inheritance.clients.contains($0.value)
+    }
     let isFatal: Bool = isNew && cluster.createsSecurityGroup && !cluster.isFullySecured
     checkBlocks(network.clients, "clients", isFatal ? .error : .warning, into: &diagnostics)
     checkBlocks(network.administrators, "administrators", .warning, into: &diagnostics)
@@ -53,7 +55,8 @@ struct AddressRangeRule: Rule {
     into diagnostics: inout DiagnosticCollector
   ) {
     func report(_ message: String, at location: SourceRange?) {
-      let help: String = "list only the CIDR blocks of your own networks" + (severity == .error ? ", or add `security`" : "")
+      let help: String =
+        "list only the CIDR blocks of your own networks" + (severity == .error ? ", or add `security`" : "")
       diagnostics.append(Diagnostic(severity, .openToTheWorld, message, at: location, help: help))
     }
     let all = 1 << 32

@@ -89,7 +89,10 @@ struct IngressChangeRule: ChangeRule {
   private func commands(_ verb: String, _ ingressPorts: Set<String>, in change: ClusterChange) -> [String] {
     let pairs = ingressPorts.map { $0.bytewise.split(separator: " ").map(String.init) }.filter { $0.count == 2 }
     let rules = Dictionary(grouping: pairs) { $0[1] }.sorted { $0.key < $1.key }.map { source, pairs in
-      Ingress(from: ClientSource(source) == .vpc ? .vpc : .named(source), ports: pairs.compactMap { Int($0[0]) }.sorted())
+      Ingress(
+        from: ClientSource(source) == .vpc ? .vpc : .named(source),
+        ports: pairs.compactMap { Int($0[0]) }.sorted()
+      )
     }
     return rules.isEmpty ? [] : [command(verb, rules, in: change)]
   }
