@@ -39,8 +39,9 @@ extension ClusterScript {
     parts += [
       .restoredData, .access, cluster.mode == .zookeeper || cluster.hasMigratingControllers ? .zookeeper : .controllers,
     ]
+    parts += [.splitAcls, .grants]
     if changesTopics { parts += [.createTopic, .topicPlan] }
-    if cluster.isSecured { parts += [.authority, .splitAcls, .grants] }
+    if cluster.isSecured { parts.append(.authority) }
     if grows { parts.append(.stageGrowth) }
     return parts + self.parts(of: stage) + [.nodeCalls, .main]
   }

@@ -72,6 +72,7 @@ extension ClusterScript {
       ("ADMISSION_ADVICE", cluster.admissionAdvice ?? ""),
       flag("AWAITS_CLIENTS", cluster.awaitsClients),
       ("CONNECT_WITHOUT_ROLE", cluster.brokersWithoutConnectorRole.map { String($0) }.joined(separator: " ")),
+      flag("NAMES_CLIENTS", !network.clients.isEmpty),
       flag("NAMES_VPC", network.namesVPC),
       ("DATA_MOUNT", cluster.data.mount.value),
       flag("DECODES_USER_DATA", cluster.operatingSystem.decodesBase64UserData),

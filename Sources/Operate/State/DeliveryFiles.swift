@@ -35,9 +35,12 @@ struct DeliveryFiles {
       || cloudFormation?.mapping?["Parameters"]?.mapping?["Clients"] != nil
   }
 
-  /// Whether the Terraform root module passes the VPC's secondary CIDR blocks to the cluster's module.
+  /// Whether the Terraform root module passes further CIDR blocks to the cluster's module, also by default.
   var passesSecondaryBlocks: Bool {
-    terraform.contains { $0.mapping?["module"]?.mapping?[Terraform.moduleName]?.mapping?["more_clients"] != nil }
+    terraform.contains { file in
+      let blocks: YAMLNode? = file.mapping?["module"]?.mapping?[Terraform.moduleName]?.mapping?["more_clients"]
+      return blocks?.scalar?.text.bytewise.contains("== null ? []") == false
+    }
   }
 
   /// The security group's VPC, if the Terraform or CloudFormation files specify one.

@@ -34,20 +34,23 @@ extension CloudFormation {
       }
       return YAMLNode(.mapping(ingress)).inFlow
     }
-    var ranges: [YAMLNode] = ingressPorts.map { ingress($0, from: ref("Clients"), .block) }
-    if stack.requiresClients { ranges = ranges.map { ifSet("Clients", $0) } }
+    var named: [YAMLNode] = []
     var peers: [(port: Int, what: String)] = []
     for rule in group.rules {
       guard let source: String = rule.source else {
         peers.append((rule.port, rule.ruleDescription))
         continue
       }
-      ranges.append(ingress(rule, from: .string(source), ClientSource(source)))
+      named.append(ingress(rule, from: .string(source), ClientSource(source)))
     }
     var properties = Mapping()
     properties["GroupDescription"] = .string(group.description)
     properties["VpcId"] = ref("Vpc")
-    if !ranges.isEmpty { properties["SecurityGroupIngress"] = YAMLNode(.sequence(ranges)) }
+    let all: [YAMLNode] = ingressPorts.map { ingress($0, from: ref("Clients"), .block) } + named
+    if !all.isEmpty {
+      properties["SecurityGroupIngress"] =
+        stack.requiresClients ? ["Fn::If": ["HasClients", .sequence(all), .sequence(named)]] : .sequence(all)
+    }
     properties["SecurityGroupEgress"] = [
       [
         "IpProtocol": "-1", "CidrIp": .string(SecurityGroup.anywhere), "Description": .string(SecurityGroup.egress),

@@ -254,12 +254,14 @@ package struct Terraform: Sendable {
     }
     call["source"] = .string("./\(Self.moduleName)")
     for variable in variables.mapping?.entries ?? [] { call[variable.key] = .string("${var.\(variable.key)}") }
-    if stack.requiresClients {
+    if !stack.clientRules.isEmpty {
       let blocks: String = #"split(",", var.clients)"#
-      call["clients"] = .string("${\(blocks)[0]}")
-      call["more_clients"] = .string("${slice(\(blocks), 1, length(\(blocks)))}")
-    } else if stack.admitsSecondaryBlocks {
-      call["more_clients"] = .string("${var.clients == null ? module.\(Self.moduleName).secondary_cidr_blocks : []}")
+      let secondary: String = stack.admitsSecondaryBlocks ? "module.\(Self.moduleName).secondary_cidr_blocks" : "[]"
+      func choice(_ given: String, otherwise: String) -> YAMLNode {
+        .string(stack.requiresClients ? "${\(given)}" : "${var.clients == null ? \(otherwise) : \(given)}")
+      }
+      call["clients"] = choice("\(blocks)[0]", otherwise: "null")
+      call["more_clients"] = choice("slice(\(blocks), 1, length(\(blocks)))", otherwise: secondary)
     }
     var root = Mapping()
     root["provider"] = Self.provider(of: stack.cluster)

@@ -35,7 +35,7 @@ extension ChangePlan {
       if !order.topics.isEmpty { steps.append(applyingTopics(in: directory)) }
       if isRunning, let stack = changedAlarmStack {
         steps.append(
-          "`\(script(in: directory)) roll` deploys the alarms (without cluster.sh: \(stack.deployCommand(in: directory)))"
+          "`\(script(in: directory)) roll` deploys the alarms; without cluster.sh, run: \(stack.deployCommand(in: directory))"
         )
       }
       if rolls { steps.removeAll { order.partsOfRoll[$0] != nil } }

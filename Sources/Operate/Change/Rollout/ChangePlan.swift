@@ -206,7 +206,7 @@ extension ChangePlan.Group {
   func help(_ directory: String, _ cluster: Cluster, isOrdered: Bool = false) -> String? {
     let script = ChangePlan.script(in: directory)
     return switch action {
-    case .nothing where lacksDataFix && !isOrdered:
+    case .nothing where lacksDataFix && !isOrdered, .restart where lacksDataFix && !isOrdered:
       "`\(script) roll` replaces each instance that lacks a fix, and keeps its data volume"
     case .nothing: nil
     case .launch: ChangePlan.launching(brokers, in: directory, cluster)

@@ -202,6 +202,18 @@ plan_unknown_retention() {
   plan_deletion_question
 }
 
+# plan_closing PORT SOURCE: if the profile names no clients, the files may merely lack what an earlier output directory had.
+plan_closing() {
+  local option=--yes
+  if [[ " $ADMITTING_PORTS " != *" $1 "* ]]; then return; fi
+  plan_step "CLOSE port $1 to $2."
+  if [[ -z $NAMES_CLIENTS && $name != restore ]]; then
+    option=none
+    log_once "The profile does not say who may connect. To keep your clients, list them under network.clients, and render again."
+  fi
+  plan_question "Clients that connect from there will be cut off. Close these ports?" $option
+}
+
 # plan_backup_days OLD_DAYS
 plan_backup_days() {
   [[ $1 && $BACKUP_DAYS ]] && (($1 > BACKUP_DAYS)) || return 0

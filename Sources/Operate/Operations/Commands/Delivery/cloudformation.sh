@@ -137,9 +137,7 @@ plan_template_risks() {
   new=$(list_openings < cloudformation.yaml)
   plan_risks "$(grep -vxF -e "${old:-none}" <<< "$new" | sed -n 's/^\([0-9]*\) \(.*\)/OPEN port \1 to \2./p')"
   while read -r port source; do
-    if [[ -z $port || " $ADMITTING_PORTS " != *" $port "* ]]; then continue; fi
-    plan_step "CLOSE port $port to $source."
-    plan_question "Clients that connect from there will be cut off. Close these ports?"
+    if [ "$port" ]; then plan_closing "$port" "$source"; fi
   done <<< "$(grep -vxF -e "${new:-none}" <<< "$old")"
   plan_backup_days "$(definition Backup <<< "$deployed_template" | flatten | property PolicyDetails.Schedules.RetainRule.Interval)"
   plan_policy_risks "$deployed_template"
@@ -148,11 +146,12 @@ plan_template_risks() {
   fi
 }
 
-# Prints "PORT SOURCE" for each rule of the security group in the template on standard input. A rule with a condition counts only if the
-# parameter Clients is set, which an update keeps.
+# Prints "PORT SOURCE" for each rule of the security group in the template on standard input. An optional parameter Clients counts only
+# if it is set, because an update keeps its value.
 list_openings() {
   definition Nodes | flatten | awk -F '\t' -v clients="$(stack_parameter Clients)" '/Ingress.*FromPort/ { port = $2 }
-    /Ingress.*(CidrIp|Source)/ && (clients || $1 !~ /Fn::If/) { print port, ($1 ~ /Ref$/ ? "the CIDR blocks of the parameter " : "") $2 }'
+    /Ingress.*(CidrIp|Source)/ && (clients || $1 !~ /Fn::If.*Ref$/) && !seen[port, $2]++ {
+      print port, ($1 ~ /Ref$/ ? "the CIDR blocks of the parameter " : "") $2 }'
 }
 
 # CloudFormation reads a template of more than 51,200 bytes only from S3.
@@ -274,6 +273,8 @@ definition() {
   awk -v key="$1:" '/^(  )?[^ ]/ { is_shown = $1 == key && /^  / }
     is_shown {
       match($0, /^[ -]*/); indent = RLENGTH; is_quoted = 0
+      # The keys of an item in braces must line up with those of its neighbors.
+      if (/^ *- [{]/) indent -= 2
       while (match($0, /[][{}\047]|, /)) {
         mark = substr($0, RSTART, RLENGTH); printf "%s", substr($0, 1, RSTART - 1); $0 = substr($0, RSTART + RLENGTH)
         if (mark == "\047") is_quoted = !is_quoted

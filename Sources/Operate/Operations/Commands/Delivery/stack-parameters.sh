@@ -42,13 +42,18 @@ choose_parameters() {
 
 stack_parameter() { tr ' ' '\n' <<< "$state" | sed -n "s/^$1=//p"; }
 
-# choose_clients VPC: sets the parameters for the clients' CIDR blocks, unless the operator has set Clients to something else.
+# choose_clients VPC: sets the parameters for the VPC's CIDR blocks. If the operator has set Clients to another, the profile must ask for them.
 choose_clients() {
   local blocks primary clients block number free=''
   blocks=$(vpc_cidr_blocks "$1") || exit
   primary=${blocks%%$'\n'*}
   clients=$(stack_parameter Clients)
-  if [ -z "$clients" ]; then echo "Clients=$primary"; elif [ "$clients" != "$primary" ]; then return; fi
+  if [ -z "$clients" ]; then
+    echo "Clients=$primary"
+  elif [ "$clients" != "$primary" ]; then
+    [ "$NAMES_VPC" ] || return 0
+    primary=$clients
+  fi
   for number in 2 3 4 5; do
     block=$(stack_parameter Clients$number)
     if [ "$block" ]; then clients="$clients $block"; else free="$free $number"; fi

@@ -1,23 +1,23 @@
 # Deploys with Terraform.
 # Terraform must never destroy these. Before a delete they are removed from its state.
-RETAINED_ADDRESSES='aws_ebs_volume|aws_kms_key'
+RETAINED_ADDRESSES='aws_ebs_volume[.]|aws_kms_key'
 export TF_VAR_ignores_pending_restore=true
 
 # Sets `state` to the resource addresses in the Terraform state.
 load_deployment() {
+  local blocks
   terraform -chdir=terraform init -input=false > /dev/null
   state=$(or_empty 'No state file was found' terraform -chdir=terraform state list)
   [[ -z $INSTANCES || $state = *aws_autoscaling_group* ]] ||
     fail "the cluster is running, but its Terraform state is missing. Restore terraform/terraform.tfstate or configure its backend."
-  if [[ $AWAITS_CLIENTS && -z ${TF_VAR_clients+set} ]]; then
-    TF_VAR_clients=$(admitted_blocks) || exit
-    export TF_VAR_clients
-  fi
+  if [[ $NAMES_CLIENTS || ${TF_VAR_clients+set} ]]; then return; fi
+  blocks=$(admitted_blocks) || exit
+  if [[ $blocks || $AWAITS_CLIENTS ]]; then export TF_VAR_clients=$blocks; fi
 }
 
 # Prints the CIDR blocks that the variable `clients` has admitted, separated by commas. A .tfvars file overrides the result.
 admitted_blocks() {
-  if [ -z "$state" ]; then return; fi
+  if [[ $state != *_clients* ]]; then return; fi
   terraform -chdir=terraform show -no-color | awk -F '"' '
     /^# / { rank = /_from_clients(\[0\])?:/ ? 1 : /_from_more_clients/ ? 2 : 0 }
     rank && /^    cidr_ipv4 / && $2 { print rank, $2 }' | sort | awk '!seen[$2]++ {print $2}' | paste -sd , -
@@ -139,18 +139,20 @@ plan_terraform_changes() {
   done <<< "$changes"
 }
 
-# Reads the attributes that the saved plan adds or changes: "+ NAME = NEW" or "~ NAME = OLD -> NEW".
+# Reads the attributes that the saved plan changes: "+ NAME = NEW", "~ NAME = OLD -> NEW" or "- NAME = OLD -> null".
 plan_terraform_risks() {
   local attributes address attribute old new
   attributes=$(terraform -chdir=terraform show -no-color "$saved_plan" |
-    awk '/^  # / { address = $2 } /^ +[+~] [a-z_0-9]+ += / { gsub(/"/, ""); print address, $2, $4, ($5 == "->" ? $6 : $4) }')
+    awk '/^  # [^(]/ { address = $2 } /^ +[-+~] [a-z_0-9]+ += / { gsub(/"/, ""); print address, $2, $4, ($5 == "->" ? $6 : $4) }')
   while read -r address attribute old new; do
     case $address/$attribute in
-      *aws_ebs_volume.broker_*/size) check_not_shrunk "$address" "$old" ;;
-      *aws_dlm_lifecycle_policy.*/interval) if [ "$old" != "$new" ]; then plan_backup_days "$old"; fi ;;
+      *aws_ebs_volume.broker_*/size) [ "$new" = null ] || check_not_shrunk "$address" "$old" ;;
+      *aws_dlm_lifecycle_policy.*/interval) if [[ $old != "$new" && $new != null ]]; then plan_backup_days "$old"; fi ;;
       *_from_nodes/*) ;;
       *_ingress_rule.port_*/cidr_ipv4 | *_ingress_rule.port_*/prefix_list_id | *_ingress_rule.port_*/referenced_security_group_id)
-        address=${address#*.port_} && plan_risk "OPEN port ${address%%_*} to $new." ;;
+        address=${address#*.port_}
+        if [ "$new" != null ]; then plan_risk "OPEN port ${address%%_*} to $new."; fi
+        if [ "$old" != "$new" ]; then plan_closing "${address%%_*}" "$old"; fi ;;
       */policy_arn) if [[ " $POLICIES " = *" $new "* ]]; then plan_risk "The nodes GET ACCESS to AWS through the policy $new."; fi ;;
     esac
   done <<< "$attributes"

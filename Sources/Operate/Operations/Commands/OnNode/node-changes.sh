@@ -59,7 +59,7 @@ install_files() {
   # An interrupted roll may have left a file that this one has not planned.
   if [ "$1" != restart_kafka ]; then rm -f docker-compose.yml.new; fi
   files=$(for file in docker-compose.yml acls; do if [ -e $file.new ]; then echo $file; fi; done)
-  for file in $files; do cp -p $file $file.old && cat $file.new > $file || return; done
+  for file in $files; do touch $file && cp -p $file $file.old && cat $file.new > $file || return; done
   errors=$("$@" 2>&1) || status=1
   if [ $status = 1 ]; then
     for file in $files; do cat $file.old > $file; done

@@ -50,8 +50,8 @@ elect_leaders() {
 # Prints when this node last elected by that setting, and when its broker started, in seconds since 1970.
 print_election_times() {
   local started
-  started=$(docker inspect -f '{{.State.StartedAt}}' broker) || return
-  echo "$(cat "$MOUNT/.elected" 2> /dev/null || echo 0) $(date -d "$started" +%s)"
+  started=$(docker inspect -f '{{.State.StartedAt}}' broker | date -f - +%s) && [ "$started" ] || return
+  echo "$(cat "$MOUNT/.elected" 2> /dev/null || echo 0) $started"
 }
 
 # Like check_cluster, it succeeds even if it prints a problem.

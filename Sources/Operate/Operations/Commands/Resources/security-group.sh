@@ -6,8 +6,8 @@ kept_security_groups=''
 
 check_network() { security_group=$(find_security_group); }
 
-# Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address), `admitted` (those
-# that reach the first port already), a CIDR block, a security group or a prefix list.
+# Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address), `admitted` (for a
+# new port, those that reach the first port), a CIDR block, a security group or a prefix list.
 plan_security_group() {
   local rules='' kind ports reached sources source port missing own_address=''
   if [ -z "$RULES" ]; then return; fi
@@ -16,7 +16,12 @@ plan_security_group() {
   while read -r kind ports; do
     if [ "$kind" = here ] && ! needs_ssh; then continue; fi
     reached=$ports
-    if [ "$kind" = admitted ]; then reached=${ports%% *}; fi
+    if [ "$kind" = admitted ]; then
+      reached=${ports%% *}
+      # A port with any rule is not new. So this row comes first, or an interrupted run would have left the nodes' rule.
+      ports=$(printf '%s\n' $ports | select_rows port all "port!=$(select_rows 'port source' port <<< "$rules")" | xargs)
+      if [ -z "$ports" ]; then continue; fi
+    fi
     sources=$(rule_sources "$kind" "$(select_rows 'port source' source "port=$reached" source!=nodes <<< "$rules")")
     if [ "$kind" = here ]; then own_address=$sources; fi
     for source in $sources; do
@@ -28,7 +33,7 @@ checkip.amazonaws.com reports as the address of this machine}."
       if [ "$security_group" ]; then pause=20; fi
       if [[ $security_group && $kind != nodes && $kind != here ]]; then mark_plan_risky; fi
     done
-  done <<< "$RULES"
+  done <<< "$(sed -n '/^admitted /p' <<< "$RULES" && sed '/^admitted /d' <<< "$RULES")"
   plan_ssh_removal "$rules" "$own_address"
 }
 
