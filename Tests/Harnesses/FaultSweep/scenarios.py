@@ -211,7 +211,7 @@ def is_prepared(result: Result) -> Iterator[str]:
               "volume": 3 if result.cluster.form == PASTED_GROUP else 0}
     yield from (f"the number of {kind}s is not {count}" for kind, count in counts.items() if len(result.end[kind]) != count)
     if f"output/{CLUSTER}/launched-in" in result.home:
-        yield "the cluster is no longer a draft"
+        yield "a launch is recorded"
 
 
 def only_records_launch(result: Result) -> Iterator[str]:

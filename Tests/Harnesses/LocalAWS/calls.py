@@ -92,6 +92,9 @@ def resources(call: Call, account: Account) -> dict[str, list[str]]:
             names.setdefault("launch-template", []).extend(map(account.launch_template_id, values(r"(LaunchTemplate\.)?LaunchTemplateName")))
             if call.operation.startswith("Authorize"):
                 names["security-group-rule"] = ["new"]
+            if call.operation.startswith(("Authorize", "Revoke")) and values("GroupId"):
+                # A rule's source needs no permission (github.com/pulumi/pulumi-aws, issue 6373).
+                names["security-group"] = values("GroupId")
         case "iam":
             return {"role": [*map(account.role, values("RoleName"))], "instance-profile": values("InstanceProfileName"), "policy": values("PolicyArn")}
         case "kms":

@@ -8,6 +8,7 @@ from .connected import ConnectedWorkstation
 from .examples import PROBES, PYTHON, example, java
 from .lab import Lab
 from .places import sh
+from .profile import settings
 from .runner import scenario
 
 START_REGISTRY = """
@@ -21,8 +22,10 @@ producer.flush()
 """
 
 
-@scenario("tutorial-avro", "the printed Python code writes Avro while the first registry is silent, but not without its certificate", after="tutorial-late")
-def write_avro(lab: Lab, user: ConnectedWorkstation) -> None:
+@scenario("tutorial-avro", "the printed Python code writes Avro while the first registry is silent, but not without its certificate",
+          profile="orders", options=settings("delivery=[launch-template]"))
+def write_avro(lab: Lab) -> None:
+    user = tutorial.launch(lab, ConnectedWorkstation(lab), has_registry=True)
     first, second, _ = sorted(lab.machines, key=lambda machine: machine.node.id)
     rule, directory = "PREROUTING -t mangle -p tcp --dport 8085 -j DROP", user.secrets("client")
     user.client.create_topic("avro", 1, 3)

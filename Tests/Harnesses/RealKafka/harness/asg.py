@@ -3,11 +3,11 @@ import base64
 import contextlib
 import threading
 
-from . import checks, local_api, manual
+from . import checks, local_api
 from .clusters import check_cluster, check_return, write_more
 from .machine import Failed
 from .network import REGION, SLOTS
-from .places import program, sh
+from .places import sh
 from .profile import settings
 from .runner import Skipped, scenario
 from .volume import Volume
@@ -114,20 +114,6 @@ class Account:
         self.lab.network.resolve({name.rstrip("."): self.addresses.get(address, address) for name, address in records if name[0].isalpha()})
 
 
-class FrontPageAccount(Account):
-    """The cluster `orders`, launched with the commands of the project's README."""
-
-    def launch(self) -> None:
-        self.as_administrator(f"""
-            rm -r output/orders
-            kafka-cloud-init() {{ '{program}' "$@"; }}
-            {manual.block("README.md", "init").replace("us-east-1", REGION)}
-            echo 'instance: {{image: {local_api.IMAGE}}}' >> profiles/orders.yaml
-            kafka-cloud-init render orders
-            BASH_ENV={local_api.HARNESS}/callers.sh {manual.block("README.md", "launch").strip()} --no-wait""")
-        self.lab.profile.arguments, self.lab.profile.nodes = [self.directory / "profiles/orders.yaml"], self.lab.profile.read_nodes()
-
-
 @scenario("prod-pasted", "`prod` is prepared and pasted as its README says, and its brokers find each other by the DNS records of `prepare`", profile="prod")
 def prod_pasted(lab):
     account = Account(lab)
@@ -139,13 +125,6 @@ def prod_pasted(lab):
         machines[0].wait_for_console("kafka-node: start")
         account.prepare()
         check_cluster(lab, machines)
-
-
-@scenario("front-page", "the README's route to three brokers, with `cluster.sh launch`", profile="orders", options=settings("delivery=[launch-template]"))
-def front_page(lab):
-    account = FrontPageAccount(lab)
-    with account.followed():
-        check_cluster(lab, [account.start(node, slot) for slot, node in enumerate(lab.profile.nodes)])
 
 
 @scenario("asg", "three instances of the committed gzip file claim their volumes, take their ids from them, and write their DNS records", profile="asg",

@@ -164,7 +164,7 @@ def elect_with_script(lab: Lab, machines: list[Machine]) -> None:
 
 def growing(count: int) -> list[str]:
     nodes = f"{{count: {count}, host: 'kafka-{{id}}.example.internal'}}"
-    return settings("draft=false", f"nodes={nodes}", "services=[broker]", "delivery=[launch-template]")
+    return settings(f"nodes={nodes}", "services=[broker]", "delivery=[launch-template]")
 
 
 @scenario("grown", "the two blank nodes that grow a single broker start without a further step", profile="kraft-dev", options=growing(1))

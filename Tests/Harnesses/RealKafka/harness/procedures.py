@@ -63,7 +63,6 @@ def launch(lab: Lab) -> Workstation:
     with user.followed():
         machine = [when_healthy(user, broker) for broker in brokers(user)][-1]
         user.run("by-hand", "log-in")
-        user.edit("^draft:.*\n", "")
         on_node(user, machine, "monitor", "status")
         if not is_group(user):
             expect_match(user.on_node(machine, manual.block("README.md", "first-record")), "^hello$", "the front page's record")
@@ -173,9 +172,10 @@ def lose_volume(lab: Lab, user: Workstation) -> Workstation:
 
 def delete(lab: Lab, user: Workstation) -> None:
     with user.followed():
-        user.run("by-hand", "delete-preview", "delete-instances", "delete-settings", "delete-data")
+        user.run("by-hand", "delete-preview", "delete-instances")
     if is_group(user):
         user.run("by-hand", "delete-records", "delete-zone")
+    user.run("by-hand", "delete-settings", "delete-data")
     expect_empty_account(user)
 
 

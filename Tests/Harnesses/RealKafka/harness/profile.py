@@ -136,7 +136,7 @@ class Profile:
         shutil.rmtree(folder, ignore_errors=True)
         folder.mkdir(parents=True)
         if not (checkout / "profiles" / f"{name}.yaml").exists():
-            sh(program, "init", name, cwd=folder)
+            sh(program, "init", name, "--no-secure", cwd=folder)
             self.source = folder / "profiles" / f"{name}.yaml"
         self.nodes = self.render(*options)
         if not options:
@@ -144,19 +144,19 @@ class Profile:
             shutil.copytree(checkout / "output" / name, folder / name, ignore=shutil.ignore_patterns("cluster.sh"), dirs_exist_ok=True)
             self.nodes = self.read_nodes()
         if is_emulated and len(self.nodes) > 1:
-            self.nodes = self.render(*options, *emulation_options(self.nodes[0]))
+            self.nodes = self.render(*options, *emulation_options(self.nodes[0]), is_new=True)
         self.release = self.nodes[0].release
 
-    def render(self, *options):
+    def render(self, *options, is_new=False):
         self.arguments = [self.source, *options]
-        sh(program, "render", *self.arguments, "--output", self.folder, cwd=checkout)
+        sh(program, "render", *self.arguments, *(["--not-launched"] if is_new else []), "--output", self.folder, cwd=checkout)
         return self.read_nodes()
 
     def init_again(self, *options: str) -> None:
         """Replaces a profile from `init` with one for these options."""
         shutil.rmtree(self.folder / self.name)
         self.source.unlink()
-        sh(program, "init", self.name, *options, cwd=self.folder)
+        sh(program, "init", self.name, "--no-secure", *options, cwd=self.folder)
         self.nodes = self.render()
 
     def read_nodes(self):
@@ -164,13 +164,8 @@ class Profile:
 
     def released_user_data(self, folder):
         """The first broker's user-data as the released program renders it."""
-        # That release doesn't know the key `draft`.
-        lines = (checkout / "profiles" / f"{self.name}.yaml").read_text().splitlines(keepends=True)
-        source = folder / f"{self.name}.yaml"
-        folder.mkdir(parents=True, exist_ok=True)
-        source.write_text("".join(line for line in lines if not line.startswith("draft:")))
         # It accepts /dev/xvdf only on an instance type that runs on Xen.
-        sh(released_program(RELEASED), "render", source, *self.arguments[1:], *settings("instance.type=m4.large", "instance.memory=8g"), "--output", folder, cwd=checkout)
+        sh(released_program(RELEASED), "render", self.source, *self.arguments[1:], *settings("instance.type=m4.large", "instance.memory=8g"), "--output", folder, cwd=checkout)
         return self.nodes[0].for_lab((folder / self.name / "broker-1" / "user-data.yaml").read_bytes())
 
     @property

@@ -20,7 +20,7 @@ def renewed(lab, machine):
     machine.out(f"cp -p {STOLEN.replace('stolen', 'node')}.p12 {STOLEN}.p12; "
                 f"sed s/node.p12/stolen.p12/ {STOLEN.replace('stolen', 'client')}.properties > {STOLEN}.properties; chmod a+r {STOLEN}.*")
     checks.expect_match(machine.out(ATTEMPT.format("stolen")), r"\(id: 1 ", "the stolen key before the renewal")
-    profile.render(*profile.arguments[1:], *OPTIONS)
+    profile.render(*profile.arguments[1:], *OPTIONS, is_new=True)
     amazon, values = Amazon(lab, [machine]), []
     try:
         amazon.cluster("launch")

@@ -91,9 +91,8 @@ class SmallCluster(MovingWorkstation):
     def __init__(self, lab: Lab, options: str, services: str, count: int = 3) -> None:
         super().__init__(lab)
         checks.need_client()
-        self.shell(f"kafka-cloud-init init orders {options} --brokers {count} --zones {','.join(REGION + letter for letter in 'abc'[:count])}")
+        self.shell(f"kafka-cloud-init init orders --no-secure {options} --brokers {count} --zones {','.join(REGION + letter for letter in 'abc'[:count])}")
         checkpoints = "" if "zookeeper" in services else "  metadata.log.max.snapshot.interval.ms: 20000\n"
-        self.edit(r"^services:\n(  .*\n)*", "")
         self.edit("^broker:\n", f"services: [{services}]\n{'' if '--asg' in options else 'route53: {}'}\nbroker:\n{checkpoints}")
         self.render()
         self.read_files()

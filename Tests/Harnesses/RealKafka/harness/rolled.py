@@ -96,7 +96,7 @@ def rolled(lab, machines):
     """Rolls out a new compose file, then replaces an instance, without interrupting clients."""
     profile = lab.profile
     options = profile.arguments[1:] + OPTIONS
-    profile.render(*options)
+    profile.render(*options, is_new=True)
     amazon = Amazon(lab, machines)
     try:
         amazon.cluster("launch")
@@ -105,7 +105,7 @@ def rolled(lab, machines):
         answered = []
         reader = threading.Thread(target=lambda: answered.append(client.acknowledged(producer, None)), daemon=True)
         reader.start()
-        for machine, node in zip(machines, profile.render(*options, "--set", "broker.log.retention.hours=72"), strict=True):
+        for machine, node in zip(machines, profile.render(*options, "--set", "broker.log.retention.hours=720"), strict=True):
             machine.node, machine.user_data = node, node.user_data
         checks.expect(amazon.cluster("roll"), "All brokers are up to date.\n", "the output of roll")
         amazon.cluster("replace", "2")

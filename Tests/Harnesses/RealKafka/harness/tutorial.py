@@ -28,9 +28,13 @@ def roll_with(user: ConnectedWorkstation, mistake: str) -> str:
     return user.shell("./output/orders/cluster.sh roll", status=1)
 
 
-def launch(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation:
+def launch(lab: Lab, user: ConnectedWorkstation, has_registry: bool = False) -> ConnectedWorkstation:
     checks.need_client()
     user.create_files()
+    if has_registry:
+        user.edit(r"^services: \[", "services: [schema-registry, ")
+        user.render()
+        user.read_files()
     with user.followed():
         expect_match(user.run("tutorial", "launch"), "^All brokers are up", "the launch")
         user.examples = user.run("tutorial", "connect")
@@ -110,7 +114,8 @@ def change_setting(lab: Lab, user: ConnectedWorkstation) -> ConnectedWorkstation
     # Confluent also tags its images by architecture.
     lab.internet.images[f"{image}.amd64"] = lab.internet.images.get(image)
     with writing(lab, user):
-        user.edit("^broker:\n", f"services: {{broker: {{image: '{image}.amd64'}}}}\n{manual.block('docs/change.md', 'setting')}")
+        user.edit("^services: .*", f"services: {{controller: {{}}, broker: {{image: '{image}.amd64'}}, kafka-ui: {{}}}}")
+        user.edit("^broker:\n", manual.block("docs/change.md", "setting"))
         expect_match(user.run("change", "roll-setting"), r"(^Broker \d: pulling .*\n){3}[\s\S]*restarting Kafka", "the roll")
     expect({machine.out("docker exec broker printenv KAFKA_LOG_RETENTION_HOURS") for machine in lab.machines}, {"720"}, "the new setting")
     expect(("election failed" in user.printed, user.client.leaders("payments")), (False, {1, 2, 3}), "a failed election, and the leaders")
