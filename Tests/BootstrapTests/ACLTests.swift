@@ -1,3 +1,4 @@
+import Foundation
 import TestSupport
 import Testing
 
@@ -51,6 +52,35 @@ struct ACLTests {
         """
     )
     return node
+  }
+
+  @Test func `cluster.sh revokes what an earlier profile has granted, and keeps what was made by hand`() throws {
+    let node = try node()
+    let functions = try ["OnNode/node-changes", "OnNode/grants"].map {
+      try String(contentsOfFile: "\(clusterCommands)/\($0).sh", encoding: .utf8)
+    }
+    try node.machine.replace(
+      "cluster",
+      by: ". /etc/kafka-node/node.env; . /etc/kafka-node/support.sh\n\(functions.joined())\n\"$@\""
+    )
+    let run = try node.run(
+      """
+      for step in keys passwords new-users; do kafka-node $step &> /dev/null; done
+      sed -i /shop/d /etc/kafka-node/acls; : > /told
+      grants=$(cluster print_grants | grep -E 'shop|late')
+      cluster revoke_grants "$grants" && cluster forget_grants "$grants"; cat /told; cluster print_grants | grep -c shop
+      """
+    )
+    #expect(
+      run.output == """
+        --remove --force --allow-principal User:shop --operation Read --group shop- --resource-pattern-type prefixed
+        --remove --force --allow-principal User:shop --operation Read --topic orders
+        --remove --force --allow-principal User:shop --operation Write --topic orders
+        --alter --entity-type users --entity-name shop --delete-config SCRAM-SHA-512
+        0
+
+        """
+    )
   }
 
   @Test func `a new volume learns existing users and ACLs from Kafka, and those not in the profile can be removed`()

@@ -188,9 +188,10 @@ struct BlankVolumeTests {
     )
   }
 
-  @Test func `elect-leaders stops if a broker is up but does not respond`() throws {
-    let output = try run("elect-leaders 2 3", on: machine(["none 1,2 1"]), after: "rm /brokers")
-    #expect(output == "kafka-node: another broker is up, but did not respond. Run this command again.\n")
+  @Test func `elect-leaders holds the broker back if its first query fails`() throws {
+    let machine = try machine(["none 1,2 1"])
+    try machine.replace("kafka-broker-api-versions", by: "[ -e /asked ] && cat /brokers || { : > /asked; exit 1; }")
+    #expect(try run("elect-leaders 2 3", on: machine).hasSuffix("on broker 2. Start the other brokers.\n"))
   }
 
   @Test func `elect-leaders takes the step start over from the runner`() throws {
@@ -205,7 +206,7 @@ struct BlankVolumeTests {
     try machine.replace("kafka-configs", by: "[[ $* = *--add-config* ]]")
     #expect(
       try run("elect-leaders", on: machine)
-        .hasPrefix("kafka-node: unclean elections stay on until you restart each broker. If this command fails")
+        .hasPrefix("kafka-node: unclean elections stay on until each broker restarts")
     )
   }
 }

@@ -290,8 +290,8 @@ struct ClaimTests {
     let run = try machine.run(
       """
       echo waits > /ec2/hook; printf '\\tTopic: a\\tPartition: 0\\tLeader: 1\\tReplicas: 1,2\\tIsr: 1\\n' > /lagging; kafka-node lifecycle-hook; echo status $?
-      > /lagging; kafka-node in-service; echo status $?; grep -c complete /ec2/calls; rm /ec2/hook
-      echo throttle > /ec2/faults; kafka-node in-service; rm -f /ec2/faults /etc/kafka-node/lifecycle-hook; kafka-node in-service
+      > /lagging; kafka-node lifecycle-hook; echo status $?; grep -c complete /ec2/calls; rm /ec2/hook
+      echo throttle > /ec2/faults; kafka-node lifecycle-hook; rm -f /ec2/faults /etc/kafka-node/lifecycle-hook; kafka-node lifecycle-hook
       """
     )
     #expect(run.status == 0, "the hook may have timed out")

@@ -10,7 +10,7 @@ import Testing
 struct NodeMessageTests {
   private static let readers = [
     "OnNode/on-node", "OnNode/node-changes", "OnNode/access", "Checks/health", "Daily/status", "Daily/full-disk",
-    "Resources/earlier-volumes", "Resources/lost-volumes", "Backups/restored-data",
+    "Resources/earlier-volumes", "Resources/lost-volumes", "Backups/restored-data", "OnNode/grants",
   ]
 
   /// Stand-ins for what the readers ask AWS: broker 1 runs on i-1, whose serial console is the file /console.
@@ -40,7 +40,9 @@ struct NodeMessageTests {
 
   /// Adds the command `cluster FUNCTION ARGUMENT...`, which runs a function of `cluster.sh` with the settings of `call_node`.
   private func addReaders(to machine: Machine) throws {
-    let paths = ["\(steps)/Kafka/kafka.sh"] + Self.readers.map { "\(clusterCommands)/\($0).sh" }
+    let paths =
+      ["\(steps)/Kafka/kafka.sh", "\(steps)/Security/split-acls.sh"]
+      + Self.readers.map { "\(clusterCommands)/\($0).sh" }
     let functions = try paths.map { try String(contentsOfFile: $0, encoding: .utf8) }.joined()
     try machine.replace(
       "cluster",
@@ -188,7 +190,7 @@ struct NodeMessageTests {
   }
 
   /// `list_brokers` is disabled, so that the list can only come from the status.
-  @Test func `the status of a healthy node is reduced to its summary, and stale users are passed on`() throws {
+  @Test func `the status of a healthy node is reduced to its summary, and hand-made users are passed on`() throws {
     let node = try SecuredNode("{users: {late: []}}")
     try addReaders(to: node.machine)
     try node.machine.replace("kafka-metadata-quorum", by: "exit 0")
@@ -201,10 +203,10 @@ struct NodeMessageTests {
       for step in keys passwords new-users; do kafka-node $step &> /dev/null; done
       kafka-node status | grep -c certificates
       cluster eval 'list_brokers() { :; }; report_status 1 skip'
-      sed -i /late/d /etc/kafka-node/acls; cluster update_users
+      echo 'user by-hand' >> /data/.users-made; sed -i /late/d /etc/kafka-node/acls; cluster update_users
       """
     )
-    #expect(run.output.wholeMatch(of: #/1\nup, sees 1, volume \d+%\n[^\n]*user late\n/#) != nil, "\(run.output)")
+    #expect(run.output.wholeMatch(of: #/1\nup, sees 1, volume \d+%\n[^\n]*user by-hand\n/#) != nil, "\(run.output)")
   }
 
   @Test func `a blank volume is detached if the node reports an earlier one`() throws {

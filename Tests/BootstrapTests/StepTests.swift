@@ -33,7 +33,7 @@ struct StepTests {
     try machine.connect()
     try machine.write("10.0.0.1", to: "/metadata/local-ipv4")
     let run = try machine.run(
-      "\(Machine.mount); kafka-node secrets; kafka-node identity; tail -n 1 /etc/kafka-node/.env"
+      "\(Machine.mount); kafka-node secrets; kafka-node metadata; tail -n 1 /etc/kafka-node/.env"
     )
     #expect(run.output == "LOCAL_IPV4=10.0.0.1\n")
     let again = try machine.run("kafka-node secrets; tail -n 1 /etc/kafka-node/.env")
@@ -175,6 +175,7 @@ struct StepTests {
     )
     #expect(
       run.output == """
+        kafka-node: Kafka Manager did not register the cluster. Run: sudo docker logs kafka-manager
         status 1
         Done!
         already exists

@@ -39,7 +39,7 @@ import YAML
     #expect(try check("", becomes: "log.retention.hours: 1") == [deletes("records older than 1 hour", week)])
     // Milliseconds take precedence over hours, which may surprise someone who meant hours.
     #expect(
-      try check("", becomes: "log.retention.ms: 168") == [deletes("records older than 168 milliseconds", week)]
+      try check("", becomes: "log.retention.ms: 8760") == [deletes("records older than 8760 milliseconds", week)]
     )
     #expect(
       try check("log.retention.hours: -1", becomes: "")

@@ -7,6 +7,8 @@ import Testing
 
 /// Diagnostics for securing a running cluster, or removing its security.
 @Suite struct SecurityChangeTests {
+  private static let clients = "network: {clients: [vpc]}\n"
+
   private func profile(nodes: Int, _ more: String = "") -> String {
     "cluster: test\nrelease: 8.3.0\nnodes: {count: \(nodes), host: 'kafka-{id}.example'}\n\(more)"
   }
@@ -69,7 +71,7 @@ import Testing
   }
 
   @Test func `removing security in one step is rejected`() throws {
-    let plain = profile(nodes: 3).replacing("cluster: test", with: "cluster: «test»")
+    let plain = profile(nodes: 3, Self.clients).replacing("cluster: test", with: "cluster: «test»")
     try expect(profile(nodes: 3, "security: {}\n"), becomes: plain, gives: .error("split-brokers"))
     // With ZooKeeper, that render explains how to remove the ACLs.
     try expect(profile(nodes: 3, "security: {plaintext: clients}\n"), becomes: plain, gives: .error("split-brokers"))
@@ -83,12 +85,16 @@ import Testing
     )
   }
 
-  @Test func `removing security from a single broker gets a warning`() throws {
+  @Test func `removing security from a single broker gets a warning, and needs named clients`() throws {
+    let plain = profile(nodes: 1).replacing("cluster: test", with: "cluster: «test»")
+    let secured = profile(nodes: 1, "security: {}\n")
+    try expect(secured, becomes: plain + Self.clients, gives: .warning("plaintext-open"), .warning("client-port-gone"))
     try expect(
-      profile(nodes: 1, "security: {}\n"),
-      becomes: profile(nodes: 1).replacing("cluster: test", with: "cluster: «test»"),
+      secured,
+      becomes: plain,
       gives: .warning("plaintext-open"),
-      .warning("client-port-gone")
+      .warning("client-port-gone"),
+      .error("unnamed-clients")
     )
   }
 
@@ -122,7 +128,10 @@ import Testing
     _ nodes: Int
   ) throws {
     func profile(_ security: String) -> String {
-      self.profile(nodes: nodes, "\(security)services: [zookeeper, broker]\n").replacing("8.3.0", with: "7.9.0")
+      self.profile(nodes: nodes, "\(security)services: [zookeeper, broker]\n" + Self.clients).replacing(
+        "8.3.0",
+        with: "7.9.0"
+      )
     }
     let diagnostic = ExpectedDiagnostic.error("zookeeper-login")
     let closed = profile("security: {}\n")

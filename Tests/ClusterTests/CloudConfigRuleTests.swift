@@ -69,11 +69,21 @@ import Testing
     expect(profile(nodes: 1, "instance: {policies: [\(names)«p26»]}"), gives: .error("bad-policy"))
   }
 
-  @Test func `a script that is not executable, reboots or formats the data volume gets a warning`() {
+  @Test func `a script that is not executable, reboots or mounts the data volume gets a warning`() {
     let file = "{path: «/var/lib/cloud/scripts/per-instance/a.sh», content: date}"
     expect(config("write_files: [\(file)]"), gives: .warning("script-not-executable"))
     expect(config("runcmd: [«reboot»]"), gives: .warning("script-reboots"))
-    expect(config("runcmd: [«mkfs.xfs /dev/sdf»]"), gives: .warning("script-uses-data-volume"))
+    expect(config("runcmd: [«mount /dev/sdf /mnt»]"), gives: .warning("script-uses-data-volume"))
+  }
+
+  @Test(arguments: [
+    ("mkfs.xfs -f /dev/sdf", true), ("sudo mkfs -t ext4 /dev/xvdf", true), ("wipefs -a /dev/sdf", true),
+    ("dd if=/dev/zero of=/dev/sdf", true), ("wipefs /dev/sdf", false), ("mkfs.xfs /dev/nvme1n1", false),
+    ("mkfs.xfs $DISK", false),
+  ])
+  func `only a command that certainly erases the data volume is an error`(command: String, isCertain: Bool) {
+    let id = "script-uses-data-volume"
+    expect(config("runcmd: [«\(command)»]"), gives: isCertain ? .error(id) : .warning(id))
   }
 
   @Test func `a later Ubuntu LTS gets a warning`() {

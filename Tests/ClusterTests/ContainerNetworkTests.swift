@@ -33,7 +33,7 @@ import Testing
   @Test func `a client range that covers the internet is not an overlap`() {
     expect(
       profile(nodes: 1, "network: {clients: [«0.0.0.0/0»], containers: 10.9.0.0/24}"),
-      gives: .warning("open-to-the-world")
+      gives: .error("open-to-the-world")
     )
   }
 

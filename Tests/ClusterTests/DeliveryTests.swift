@@ -85,8 +85,10 @@ import Testing
     expect(head() + "network: {clients: [172.31.0.0/16, 203.0.113.7/32]}\n")
   }
 
-  @Test func `a client range that covers the internet gets a warning`() {
-    expect(head() + "network: {clients: [10.0.0.0/8, «0.0.0.0/0»]}\n", gives: .warning("open-to-the-world"))
+  @Test func `a client range that covers the internet is an error without security`() {
+    let network = "network: {clients: [10.0.0.0/8, «0.0.0.0/0»]}\n"
+    expect(head() + network, gives: .error("open-to-the-world"))
+    expect(head() + network + "security: {}\n", gives: .warning("open-to-the-world"))
   }
 
   @Test(arguments: [
@@ -102,15 +104,15 @@ import Testing
   @Test(arguments: ["clients", "administrators"])
   func `two halves of the address space count as open to the internet`(_ key: String) {
     expect(
-      head() + "network: {\(key): [«0.0.0.0/1», 10.0.0.0/8, «128.0.0.0/1»]}\n",
+      head() + "network: {\(key): [«0.0.0.0/1», 10.0.0.0/8, «128.0.0.0/1»]}\nsecurity: {}\n",
       gives: .warning("open-to-the-world"),
       .warning("open-to-the-world")
     )
   }
 
   @Test(arguments: ["0.0.0.0/1", "64.0.0.0/2", "10.0.0.0/7"])
-  func `a range wider than any private range gets a warning`(_ range: String) {
-    expect(head() + "network: {clients: [«\(range)»]}\n", gives: .warning("open-to-the-world"))
+  func `a range wider than any private range is an error`(_ range: String) {
+    expect(head() + "network: {clients: [«\(range)»]}\n", gives: .error("open-to-the-world"))
   }
 
   @Test func `many small ranges can add up to the internet`() {

@@ -177,7 +177,7 @@ import Testing
       done
       apply $folder
       aws ec2 describe-volumes --volume-ids $volumes --query 'Volumes[].State' --output text
-      terraform -chdir=$folder/terraform state list | grep -c aws_ebs_volume
+      terraform -chdir=$folder/terraform state list | grep -c 'aws_ebs_volume[.]'
       """,
       in: scratch,
       withTerraform: true

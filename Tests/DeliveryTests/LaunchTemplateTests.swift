@@ -61,10 +61,10 @@ struct LaunchTemplateTests {
 
   @Test(arguments: [
     ("services=[zookeeper, broker]", [1, 1, 1]),
-    ("services={broker: {}, zookeeper: {}, connect: {on: [2]}}", [1, 2, 1]),
+    ("services={broker: {}, zookeeper: {}, connect: {on: [2]}}", [1, 1, 1]),
     ("instance.metadata_hop_limit=3", [3, 3, 3]),
   ])
-  func `raises the metadata hop limit only for Connect, or on request`(set: String, limits: [Int])
+  func `raises the metadata hop limit only on request`(set: String, limits: [Int])
     throws
   {
     let scratch = try Scratch()

@@ -96,7 +96,7 @@ import YAML
 
     """
 
-  @Test func `the module reads only files in its own directory, and has no required variable`() throws {
+  @Test func `the module reads only files in its own directory, and requires only its clients`() throws {
     let scratch = try rendered(Self.own)
     let module = try scratch.read("output/orders/terraform/kafka/main.tf.json")
     let files = module.matches(of: /\${path\.module}\/([^"\\]+)\\"/).map { String($0.1) }
@@ -108,8 +108,10 @@ import YAML
       JSONSerialization.jsonObject(with: scratch.data("output/orders/terraform/variables.tf.json"))
         as? [String: [String: [String: Any]]]
     )
-    #expect(Set(variables["variable"]?.keys.map(\.self) ?? []) == ["vpc", "subnets", "clients"])
-    #expect(variables["variable"]?.values.allSatisfy { $0["default"] != nil } == true)
+    #expect(
+      Set(variables["variable"]?.keys.map(\.self) ?? []) == ["vpc", "subnets", "clients", "ignores_pending_restore"]
+    )
+    #expect(variables["variable"]?.filter { $0.value["default"] == nil }.map(\.key) == ["clients"])
     #expect(!scratch.exists("output/orders/terraform/moved.tf.json"), "the cluster is newer than the module")
   }
 

@@ -82,6 +82,7 @@ import Testing
     release: 8.3.0
     nodes: {count: 1, host: kafka.example.com, zones: [ap-northeast-2a]}
     services: [broker]
+    security: {}
     delivery: [\(delivery)]
     lifecycle_hook: false
     instance: {image: ami-0123456789abcdef0}
@@ -90,7 +91,7 @@ import Testing
     "$PROGRAM" render cluster.yaml > log 2>&1 || cat log
     sources() {
       aws ec2 describe-security-groups --filters Name=vpc-id,Values=$vpc \
-        --query 'SecurityGroups[].IpPermissions[?FromPort == `29092`][].IpRanges[].[CidrIp]' | sort
+        --query 'SecurityGroups[].IpPermissions[?FromPort == `9094`][].IpRanges[].[CidrIp]' | sort
     }
     """
   }
@@ -102,10 +103,10 @@ import Testing
       \(Self.twoBlocks("blocks-tf", "terraform"))
       run() { terraform -chdir=output/blocks-tf/terraform "$@" -no-color > log 2>&1 || { tail -n 30 log; exit 1; }; }
       run get
-      run apply -auto-approve -target=module.kafka.aws_vpc_security_group_ingress_rule.port_29092_from_{clients,more_clients}
+      run apply -auto-approve -target=module.kafka.aws_vpc_security_group_ingress_rule.port_9094_from_{clients,more_clients}
       sources
       run plan -var clients=10.80.1.0/24
-      grep -o 'port_29092_from_more_clients.* destroyed' log
+      grep -o 'port_9094_from_more_clients.* destroyed' log
       """,
       in: Scratch(),
       withTerraform: true
@@ -114,7 +115,7 @@ import Testing
       outcome.output == """
         10.80.0.0/16
         10.81.0.0/16
-        port_29092_from_more_clients["10.81.0.0/16"] will be destroyed
+        port_9094_from_more_clients["10.81.0.0/16"] will be destroyed
 
         """,
       "\(outcome.errors)"
@@ -161,7 +162,7 @@ import Testing
     let template = try scratch.read("output/blocks-cfn/cloudformation.yaml")
     #expect(
       template.contains(
-        "  MoreClients29092:\n    Type: AWS::EC2::SecurityGroupIngress\n    Condition: HasClients2\n"
+        "  MoreClients9094:\n    Type: AWS::EC2::SecurityGroupIngress\n    Condition: HasClients2\n"
       )
     )
     #expect(template.contains("[HasClients5, {Cidr: {Ref: Clients5}}, {Ref: 'AWS::NoValue'}]"))

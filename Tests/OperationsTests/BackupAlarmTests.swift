@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-/// The key `alarms.backup`.
+/// The alarm stack, and the key `alarms.backup`.
 @Suite(.waiting, .enabled(if: hasAWS, missingAWS)) struct BackupAlarmTests {
   private static let alarms = "alarms: {email: ops@corp.test, backup: true}"
 
@@ -22,6 +22,17 @@ import Testing
       """
     )
     #expect(lines == ["current", "0", "NO ALARM", "current"])
+  }
+
+  @Test func `roll creates the alarms, and updates them`() throws {
+    let lines = try linesInNewAccount(
+      """
+      echo 1 > lab/brokers; draw_group; cluster launch
+      deployed() { query TemplateBody cloudformation get-template --stack-name alarms-kafka-orders | grep -o '[a-z]*@corp.test'; }
+      for name in ops oncall; do draw_group --set alarms.email=$name@corp.test; cluster roll; deployed; done
+      """
+    )
+    #expect(lines == ["ops@corp.test", "oncall@corp.test"])
   }
 
   @Test func `each delivery method watches its own policy`() throws {

@@ -52,7 +52,7 @@ import Testing
     export AWS_DEFAULT_OUTPUT=text
     render() {
       printf '%s\\n' 'cluster: \(name)' 'release: 8.3.0' 'nodes: {count: 1, host: kafka.example.com, zones: [ap-northeast-2a]}' \
-        'services: [broker]' 'delivery: [\(delivery)]' 'instance: {image: ami-0123456789abcdef0}' topics: > cluster.yaml
+        'services: [broker]' 'delivery: [\(delivery)]' 'instance: {image: ami-0123456789abcdef0}' 'network: {clients: [vpc]}' topics: > cluster.yaml
       for topic in $(seq $1); do echo "  t$(sha1sum <<< $topic | cut -c -40):"; done >> cluster.yaml
       "$PROGRAM" render cluster.yaml > log 2>&1 || cat log
     }

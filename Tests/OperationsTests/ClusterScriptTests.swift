@@ -172,11 +172,11 @@ import Testing
       cluster launch > /dev/null
       draw
       roll_plan | named 'plan without the package'
-      draw --set broker.log.retention.hours=72
+      draw --set broker.log.retention.hours=720
       roll_plan | named 'plan for a setting'
       cluster roll | named roll
       instances > first
-      draw --set instance.type=m5.xlarge
+      draw --set broker.log.retention.hours=720 --set instance.type=m5.xlarge
       # The connection breaks after broker 3's instance is terminated. Broker 2, the quorum leader, is last.
       second=$(tagged describe-instances Name=tag:kafka-broker-id,Values=3 --query 'Reservations[].Instances[].[InstanceId]')
       fault "ec2 wait instance-terminated *$second" 'Connection was closed'
@@ -224,7 +224,7 @@ import Testing
       failed cluster launch | named 'rejected ACLs'
       rm lab/refuse-new-users
       cluster launch > /dev/null
-      sed -i 's/topic: orders/topic: bills/' cluster.yaml
+      sed -i 's/topic: orders/&}, {topic: bills/' cluster.yaml
       draw
       roll_plan | named plan
       : > lab/calls

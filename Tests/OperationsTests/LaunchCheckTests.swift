@@ -226,7 +226,7 @@ import Testing
       \(Self.withDNS)
       for block in 10.79.0.0/16 100.64.0.0/16; do aws ec2 associate-vpc-cidr-block --vpc-id $vpc --cidr-block $block > /dev/null; done
       sed -i /^instance:/d cluster.yaml
-      launch
+      launch --set network.clients=[vpc]
       grep -oE '(Clients[0-9]?=[^ ]*|ImageId=ami-)' log | awk '!seen[$0]++'
       """
     )

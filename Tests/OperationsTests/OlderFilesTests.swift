@@ -10,7 +10,7 @@ extension ClusterScriptTests {
     stale() {
       cp output/$CLUSTER/launched-in stale/$CLUSTER
       if [ -e output/$CLUSTER/terraform ]; then cp output/$CLUSTER/terraform/terraform.tfstate stale/$CLUSTER/terraform; fi
-      stale/$CLUSTER/cluster.sh "$@" > /dev/null 2> lab/stale < /dev/null || true
+      stale/$CLUSTER/cluster.sh "$@" > /dev/null 2> lab/stale <<< "${ANSWER-}" || true
       grep -oE '(Kafka will |These users |The nodes )?(OPEN|DELETE|GET ACCESS) [^,]*|Apply it from these files|EBS cannot shrink it' lab/stale |
         sed 's/ of the security group [^ ]*//' | LC_ALL=C sort || echo "no question: $(tail -n 1 lab/stale)"
     }
@@ -19,20 +19,19 @@ extension ClusterScriptTests {
   private static let tracked = hasTerraform ? ["cloudformation", "terraform"] : ["cloudformation"]
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `older files ask before a shorter retention, even if they were once the next step, and current files do not`()
-    throws
-  {
+  func `older files are recognized, even if they were once the next step`() throws {
     let outcome = try runLaunched(
       """
       \(Self.stale)
       draw --set broker.log.retention.hours=24
-      cluster roll | named 'shorter retention'
+      cluster roll --yes | named 'shorter retention'
       grep -c 'DELETE records older than 1 day, which it now keeps for 7 days' lab/said | named warnings
       keep
       draw
       cluster roll | named 'default retention'
-      stale launch --no-wait | named 'older launch'
-      stale roll | named 'older roll'
+      # The first question is about the deletion.
+      ANSWER=y stale launch --no-wait | named 'older launch'
+      ANSWER=y stale roll | named 'older roll'
       { grep -l RETENTION_HOURS lab/i-*/docker-compose.yml || true; } | wc -l | named 'changed nodes'
       stale roll --yes > /dev/null
       grep -l RETENTION_HOURS lab/i-*/docker-compose.yml | wc -l | named 'changed nodes after --yes'
@@ -51,19 +50,21 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `files without a history state the risk and continue, unless they were deployed and replaced`() throws {
+  func `files without a history state the risk, and are recognized once they were deployed and replaced`() throws {
     let outcome = try runLaunched(
       """
       \(Self.stale)
       keep
-      for hours in 720 240 720 240; do rm -r output && draw --set broker.log.retention.hours=$hours && cluster launch --no-wait; done
+      for hours in 720 240 720 240; do
+        rm -r output && draw --set broker.log.retention.hours=$hours && output/shop/cluster.sh launch --no-wait <<< y 2>> lab/said
+      done
       grep -c 'do not record what' lab/said | named notes
       # A change that version 0.6 has rendered, which left no hashes.
       draw --set broker.log.retention.hours=200
       sed -i '/earlier_user_data/d; /"program"/s/: .*/: "0.6.0",/' output/shop/cluster.json
       draw --set broker.log.retention.hours=200 --set broker.num.io.threads=9
-      cluster launch --no-wait
-      stale launch --no-wait | named question
+      cluster launch --no-wait --yes
+      ANSWER=y stale launch --no-wait | named question
       """
     )
     outcome.expectResults([
@@ -143,7 +144,7 @@ extension ClusterScriptTests {
     let outcome = try scratch.shell(
       """
       for part in differences older-files; do . '\(Scratch.checkout.path)'/Sources/Operate/Operations/Commands/*/$part.sh; done
-      plan_risk() { echo "$*"; }; plan_timed_question() { touch asked; }
+      plan_risk() { echo "$*"; }; plan_question() { touch asked; }
       plan_broker_risks 1 "$(< old.yml)"
       """
     )

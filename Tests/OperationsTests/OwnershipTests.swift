@@ -56,8 +56,6 @@ import Testing
     """
 
   @Test(arguments: [
-    // The command that versions 0.11 and 0.12 print.
-    #"printf "$AWS_ACCESS_KEY_ID us-east-1\nup 1\n" > output/orders/launched-in"#,
     #"! administrator stop --yes; eval "$(sed -n 's/.*If it is, run: //p' log)""#,
     #"echo 'up 1' >> output/orders/prepared-in; mv output/orders/{prepared,launched}-in; plan > /dev/null; eval "$(sed -n 's/.*allows delete --yes: //p' log)""#,
   ])
@@ -75,20 +73,33 @@ import Testing
     #expect(lines == ["own", "ANOTHER TEAM"])
   }
 
-  @Test func `the confirmation of an earlier version covers no instance outside the profile's VPC`() throws {
+  @Test func `a history that names no resource covers no instance outside the prepared network`() throws {
     let lines = try linesInNewAccount(
       """
       \(Self.pastedElsewhere)
       printf "$AWS_ACCESS_KEY_ID us-east-1\\nup 1\\n" > output/orders/launched-in
-      read -r vpc subnet <<< "$(query 'Subnets[?DefaultForAz] | [0].[VpcId, SubnetId]' ec2 describe-subnets --filters Name=availability-zone,Values=us-east-1a)"
-      draw --set "network={vpc: $vpc, subnets: {us-east-1a: $subnet}}"
       plan
       """
     )
     #expect(lines == ["ANOTHER TEAM"])
   }
 
-  @Test func `a draft grows and is secured after a backup, and returns after delete without its directory`() throws {
+  @Test func `a job does not adopt another team's launch of a shipped profile`() throws {
+    let lines = try linesInNewAccount(
+      """
+      CLUSTER=quickstart; touch lab/no-claim; draw; cluster launch --no-wait; running > before
+      rm -r output; draw
+      refused 'cannot verify' cluster launch --no-wait --yes
+      refused 'cannot verify' cluster delete --and-data --no-snapshot --yes
+      running | cmp - before
+      """
+    )
+    #expect(lines == ["cannot verify", "cannot verify"])
+  }
+
+  @Test func `a prepared cluster grows and is secured after a backup, and returns after delete without its directory`()
+    throws
+  {
     let lines = try linesInNewAccount(
       """
       \(Self.backUp)

@@ -58,7 +58,7 @@ import Testing
   @Test func `prepare keeps to its VPC, unless the profile names another`() throws {
     let lines = try linesInNewAccount(
       """
-      draw_group; cluster prepare
+      draw_group --set network.clients=[vpc]; cluster prepare
       vpc=$(new_vpc)
       subnet=$(query "Subnets[?CidrBlock == '10.0.0.0/24'].SubnetId" ec2 describe-subnets)
       sed s/$(default_subnet a)/$subnet/ log | console output/orders
@@ -195,7 +195,8 @@ import Testing
       placement() { running "join(' ', [Tags[?Key == 'kafka-broker-id'] | [0].Value, Placement.AvailabilityZone])" | sort | xargs; }
       printf 'us-east-1%s\\n' b c d f > offered
       echo "if [[ \\$* = *InstanceTypeOfferings*.[[]Location* ]]; then cat $PWD/offered; exit; fi" > lab/replies
-      draw; sed -i 's/count: 1/count: 3/; s/, zones: .us-east-1a.//' cluster.yaml; "$PROGRAM" render cluster.yaml &> log
+      draw; sed -i 's/count: 1/count: 3/; s/, zones: .us-east-1a.//' cluster.yaml
+      "$PROGRAM" render cluster.yaml --not-launched &> log
       administrator launch; placement
       printf 'us-east-1%s\\n' a b c d f > offered
       cluster replace 2; placement

@@ -239,33 +239,9 @@ import Testing
     #expect(outcome.output == "0\n1\n", "\(outcome)")
   }
 
-  @Test(arguments: [
-    ("roll", "", "script -qec 'bash cluster.sh inner' /dev/null <<< y", true, true),
-    ("roll", "", "script -qec 'bash cluster.sh inner' /dev/null <<< n", true, false),
-    ("roll", "", "script -qec 'bash cluster.sh inner' /dev/null <<< ''", true, false),
-    ("roll", "", "script -qec 'bash cluster.sh inner' /dev/null < /dev/null", true, true),
-    ("roll", "", "command sleep 3 | script -qec 'bash cluster.sh inner' /dev/null", true, true),
-    ("roll", "", "script -qec 'timeout 20 bash cluster.sh inner; exit' /dev/null <<< n", false, true),
-    ("roll", "", "script -qec 'bash cluster.sh inner' /dev/null <<< 'yum update'", true, false),
-    ("roll", "", "bash cluster.sh inner <<< n", false, true),
-    ("roll", "--yes", "script -qec 'bash cluster.sh inner' /dev/null <<< n", false, true),
-    ("launch", "", "script -qec 'bash cluster.sh inner' /dev/null <<< n", false, true),
-  ])
-  func `a timed question stops roll only if somebody declines it on a terminal`(
-    name: String,
-    options: String,
-    command: String,
-    asks: Bool,
-    applies: Bool
-  ) throws {
-    let outcome = try run(
-      """
-      if [ "${1-}" ]; then name=\(name) ANSWER_SECONDS=2; plan_timed_question 'Delete?' && review_plan && echo applied; exit; fi
-      rm -r plan; \(command)
-      """,
-      options: options
-    )
-    #expect(outcome.output.contains("Delete? [y/N]") == asks, "\(outcome)")
+  @Test(arguments: [("y", true), ("Yes ", true), ("n", false), ("", false), ("yum update", false)])
+  func `only a yes answers a question`(answer: String, applies: Bool) throws {
+    let outcome = try run("plan_question 'Delete?' && review_plan && echo applied", input: "\(answer)\n")
     #expect(outcome.output.contains("applied") == applies && (outcome.status == 0) == applies, "\(outcome)")
   }
 

@@ -33,7 +33,7 @@ enum ProcedureTable {
 
   /// The sections without steps.
   static let explanations: Set<String> = [
-    "Recover or delete a cluster", "What a power loss costs", "Change a cluster", "Drafts", "Security",
+    "Recover or delete a cluster", "What a power loss costs", "Change a cluster", "Before the launch", "Security",
     "Report a vulnerability", "Threat model", "Who can read the CA", "Accepted risks",
     "What the operator's policy allows", "Pasted clusters", "Narrow or extend it",
   ]
@@ -243,7 +243,7 @@ enum ProcedureTable {
       title: "Add alarms",
       variant: "the first ones",
       limit: ([.pasted], "unless the cluster has alarms already"),
-      script: "edit 1; follow 1; eval \"$(grep -om 1 'aws cloudformation deploy.*' lab/said)\"; follow 2",
+      script: "edit 1; follow 1 2",
       changes: allInstances
     ),
     Row(

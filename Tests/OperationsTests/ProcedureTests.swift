@@ -59,7 +59,7 @@ extension ClusterScriptTests {
       release() { sed -i "s/^release: .*/release: $1/" cluster.yaml; }
       rm -r output && release 8.1.0 && draw && cluster launch > /dev/null
       cp -r output/shop before
-      upgrade() { release 8.3.0 && draw && echo cp-kafka:8.3 > lab/fatal && fails cluster roll && tags | cut -d / -f 1 && release 8.1.0; }
+      upgrade() { release 8.3.0 && draw && echo cp-kafka:8.3 > lab/fatal && fails cluster roll --yes && tags | cut -d / -f 1 && release 8.1.0; }
       upgrade | named 'first upgrade'
       manual upgrade abandon | named 'roll from the profile'
       tags | cut -d / -f 1 | named abandoned

@@ -81,6 +81,51 @@ import Testing
     )
   }
 
+  /// Leaves a restore that has started brokers 1 and 3, and holds broker 2 back.
+  private static let interrupted = """
+    \(helpers)
+    back_up_in_order 2 3 1
+    seq 3 > lab/down
+    fails restore
+    : > lab/down
+    """
+
+  @Test func `delete during a restore takes a final backup that restore accepts`() throws {
+    let outcome = try script.runLaunched(
+      """
+      \(Self.interrupted)
+      cluster delete --and-data --yes > /dev/null
+      time=$(tagged describe-snapshots --query "Snapshots[].Tags[?Key=='kafka-final'][].[Value]" | sort | tail -n 1)
+      cluster restore $time --dry-run | grep -c 'a snapshot of'
+      """,
+      "autoscaling",
+      "identity: volume\nroute53: {}"
+    )
+    #expect(outcome.output == "3\n", "\(outcome)")
+  }
+
+  @Test(.enabled(if: hasTerraform, missingTerraform))
+  func `a plain terraform apply changes nothing during a restore`() throws {
+    let outcome = try script.run(
+      """
+      cluster launch > /dev/null
+      plain() { terraform -chdir=output/$CLUSTER/terraform "$1" -no-color 2>&1; }
+      plain plan > /dev/null
+      \(Self.interrupted)
+      fails plain apply | grep -m 1 -o 'precondition failed'
+      started
+      restore 2026-12-20T03:40
+      plain plan > /dev/null
+      """,
+      "order-plain",
+      "delivery: [terraform]\nroute53: {zone_id: Z0123456789}\nnetwork: {clients: [10.99.0.0/16]}"
+    )
+    #expect(
+      outcome.status == 0 && outcome.output == "precondition failed\n1 3\nRestored the cluster to 2026-12-20T03:40\n",
+      "\(outcome)"
+    )
+  }
+
   /// A new stack waits until each node has signaled (CloudFormation's user guide, "CreationPolicy attribute").
   ///
   /// Here a node signals once it has its volume, and `restore` has accepted that copy. While lab/interrupt exists, the CLI stops waiting.

@@ -72,7 +72,7 @@ extension ClusterScriptTests {
       rule() { aws ec2 $1-security-group-ingress --group-id $group --protocol tcp --port $2 --cidr $3 > /dev/null; }
       curl() { echo $ADDRESS; }
       export -f curl
-      render
+      render --set network.clients=[vpc]
       rule authorize 22 203.0.113.9/32
       touch lab/no-agent
       ADDRESS=198.51.100.1 cluster launch --no-wait

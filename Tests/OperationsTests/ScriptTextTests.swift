@@ -82,7 +82,7 @@ import Testing
     let outcome = try scratch.shell(
       #"""
       cd output/shop
-      sed -i '/"fits[.]/d' cluster.json
+      sed -i '/"fits[.]/d' cluster.json; sed -i /UserData/d broker-1/launch-template.json
       printf '%s\n' write_files: '- path: /etc/kafka-node/docker-compose.yml' '  content: a' '- path: /b' '' 'runcmd: []' > broker-1/user-data.yaml
       hash=$(printf '%s\n' m5.large write_files: '- path: /b' '' 'runcmd: []' | sha256sum | cut -c -8)
       cd ../..

@@ -106,7 +106,7 @@ func linesInNewAccount(_ script: String) throws -> [String] {
     #expect(lines == ["too old", "too old", "another account", "security-group"])
   }
 
-  @Test func `one KMS key survives an interruption, and delete finds all that a changed draft has left`() throws {
+  @Test func `one KMS key survives an interruption, and delete finds all that a changed profile has left`() throws {
     let lines = try linesInNewAccount(
       """
       draw_three draw_group --set 'security={}' --set backup.days=7

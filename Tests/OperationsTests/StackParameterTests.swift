@@ -11,7 +11,7 @@ import Testing
     let outcome = try Scratch().shell(
       """
       set -euo pipefail
-      VPC=''
+      VPC='' NAMES_VPC=''
       for part in stack-parameters vpc; do . \(Scratch.checkout.path)/Sources/Operate/Operations/Commands/*/$part.sh; done
       INSTANCES='' DATA_VOLUMES=''
       first() { sed -n 1p; }
@@ -32,6 +32,13 @@ import Testing
   @Test(arguments: ["Clients=10.1.0.0/16", "Clients=10.1.0.0/16 Clients2=10.3.0.0/16 Clients3=", "Clients=10.1.5.0/24"])
   func `an existing stack admits no further CIDR block`(current: String) throws {
     #expect(try run("choose_clients vpc-1", parameters: current) == [])
+  }
+
+  @Test func `vpc in the profile adds the VPC's blocks to the operator's own`() throws {
+    #expect(
+      try run("NAMES_VPC=yes choose_clients vpc-1", parameters: "Clients=10.9.0.0/24")
+        == ["Clients2=10.1.0.0/16", "Clients3=10.2.0.0/16", "Clients4=10.3.0.0/16"]
+    )
   }
 
   @Test func `a block that is not admitted is reported, with the key that admits it`() throws {

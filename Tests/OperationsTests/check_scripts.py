@@ -6,7 +6,8 @@ import sys
 
 SOURCES = pathlib.Path(__file__).parents[2] / "Sources"
 STEPS = SOURCES / "Generator/Bootstrap/Steps"
-paths = [*SOURCES.glob("Operate/Operations/Commands/*/*.sh"), STEPS / "Kafka/kafka.sh", STEPS / "Kafka/create-topic.sh"]
+paths = [*SOURCES.glob("Operate/Operations/Commands/*/*.sh"), STEPS / "Kafka/kafka.sh", STEPS / "Kafka/create-topic.sh",
+         STEPS / "Security/split-acls.sh"]
 sources = {path.name: path.read_text() for path in paths}
 SHELL_VARIABLES = {"BASH_REMATCH", "HOME", "NF", "OSTYPE", "PWD", "RANDOM", "SECONDS"}
 

@@ -70,7 +70,7 @@ launch_tutorial() {
 }
 
 launch_stack() {
-  kafka-cloud-init init orders --zones us-east-1a,us-east-1b,us-east-1c --email ops@example.com
+  kafka-cloud-init init orders --no-secure --clients vpc --zones us-east-1a,us-east-1b,us-east-1c --email ops@example.com
   render
   cluster.sh launch
 }

@@ -4,10 +4,11 @@
 set -eu
 . "${BASH_SOURCE[0]%/*}/../CommandTests/Documentation/launch.sh"
 
-# draw [OPTION...]: renders a draft of CLUSTER with one broker.
+# draw [OPTION...]: renders CLUSTER with one broker, which may change in any way until its launch.
 draw() {
-  echo "{cluster: $CLUSTER, draft: true, release: 8.3.0, delivery: [launch-template], instance: {image: ami-0123456789abcdef0},
+  echo "{cluster: $CLUSTER, release: 8.3.0, delivery: [launch-template], instance: {image: ami-0123456789abcdef0},
     nodes: {count: 1, host: 'kafka-{id}.orders.internal', zones: [us-east-1a]}}" > cluster.yaml
+  [ -e "output/$CLUSTER/launched-in" ] || set -- --not-launched "$@"
   "$PROGRAM" render cluster.yaml "$@" &> log
 }
 draw_group() { draw --set identity=volume --set 'route53={}' "$@"; }

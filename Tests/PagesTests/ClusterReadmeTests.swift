@@ -82,13 +82,6 @@ import Testing
     #expect(text.contains("| Tags of instances | `kafka-cluster` = `shop` |") && !text.contains("empty data volume"))
   }
 
-  @Test(arguments: ["launch-template", "cloudformation", "terraform"])
-  func `every way to launch by hand ends the draft`(delivery: String) throws {
-    #expect(
-      try readme(Self.three + "delivery: [\(delivery)]\n").contains("delete the line `draft: true` from the profile")
-    )
-  }
-
   @Test func `the steps for plain instances include DNS, and warn that a replacement starts empty`() throws {
     let text = try readme(Self.three + "delivery: [launch-template]\n")
     #expect(text.contains("writes the DNS records") && text.contains("would not get the data volume"))

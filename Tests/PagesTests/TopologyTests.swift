@@ -62,7 +62,7 @@ import Text
     let own = try texts(Self.cluster(3).replacing("m5.xlarge", with: "m5.xlarge, security_groups: [sg-01234567]"))
     #expect(own.contains("Clients allowed by your security groups"))
     let made = try texts(Self.cluster(3, Self.groups))
-    #expect(made.contains("Clients in the VPC") && made.contains("Administrators, through cluster.sh ui"))
+    #expect(made.contains("Clients, once you admit them") && made.contains("Administrators, through cluster.sh ui"))
   }
 
   private static let groups = """

@@ -109,7 +109,7 @@ import Testing
     for missing in [[2], [1, 2, 3]] {
       var files = try files()
       for id in missing { files["broker-\(id)/docker-compose.yml"] = nil }
-      #expect(diagnostics(after: files) == missing.map { _ in "missing-earlier-output" })
+      #expect(diagnostics(after: files) == ["never-launched"] + missing.map { _ in "missing-earlier-output" })
     }
   }
 

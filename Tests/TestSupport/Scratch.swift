@@ -23,27 +23,16 @@ package final class Scratch {
 
   /// Copies the shipped profiles.
   ///
-  /// Most tests are about running clusters, so `draft` is deleted, as users do after a launch, unless `keepsDrafts` is set.
-  package init(keepsDrafts: Bool = false) throws {
+  /// Unless `isAsShipped`, the services of `prod` run on every node, so that a test can change the nodes' number and ids.
+  package init(isAsShipped: Bool = false) throws {
     url = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString, directoryHint: .isDirectory)
     try FileManager.default.createDirectory(at: url, withIntermediateDirectories: true)
     try FileManager.default.copyItem(
       at: Self.checkout.appending(path: "profiles"),
       to: url.appending(path: "profiles")
     )
-    for name in try names("profiles") where !keepsDrafts { try endDraft(of: "profiles/\(name)") }
-    if !keepsDrafts { try removePlacement() }
-  }
-
-  /// Runs the services of `prod` on every node, so that a test can change the nodes' number and ids.
-  package func removePlacement() throws {
-    try write(read("profiles/prod.yaml").replacing(#/on: \[\d\], /#, with: ""), to: "profiles/prod.yaml")
-  }
-
-  /// Deletes the line with `draft` from a profile.
-  package func endDraft(of path: String) throws {
-    let lines = try read(path).components(separatedBy: "\n")
-    try write(lines.filter { !$0.hasPrefix("draft:") }.joined(separator: "\n"), to: path)
+    if isAsShipped { return }
+    try write(read("profiles/prod.yaml").replacing(#/ \{on: \[\d\]\}/#, with: ""), to: "profiles/prod.yaml")
   }
 
   deinit {

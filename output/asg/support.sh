@@ -899,11 +899,12 @@ ask_peers() {
 
 NO_LEADER='Leader: (-1|none)'
 
-# Fails if this broker could become the leader of a partition that has a replica on a broker that is not lost.
+# Fails if this broker could become the leader of a partition that has a replica on another broker. Lost ones don't count, but
+# only after an election: if its query has failed, this broker may still be the last in-sync replica.
 check_partitions() {
   local has_this="[0-9,]*\b$BROKER_ID\b"
   partitions=$(ask_peers topics --describe) || return
-  others=$(list_other_replicas "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" "${LOST-}")
+  others=$(list_other_replicas "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" "${GIVEN_UP-}")
   # The runner and an operator can check at the same time. If one has started the broker, it is rightly in the ISR.
   [ -z "$others" ] || has_own_data
 }
@@ -962,8 +963,7 @@ step_elect-leaders() {
     down=$(list_awaited)
     [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
     ask_peers elect_unclean
-  elif is_peer_listening; then
-    fail "another broker is up, but did not respond. Run this command again."
+    export GIVEN_UP=$LOST
   fi
   # Take over from the runner, which could otherwise start the broker at the same time. It continues with `verify`.
   STEPS=${STEPS%verify*} boot_once

@@ -90,6 +90,8 @@
 #   restored-data.sh     On a node: stops Kafka for a restore, prepares the restored volume, and checks the restored topics.
 #   access.sh            On a node: client settings, passwords and certificates.
 #   controllers.sh       On a node: checks the KRaft quorum.
+#   split-acls.sh        On a node: functions that the boot steps use too.
+#   grants.sh            On a node: remembers the users and ACLs that the profile has granted, and revokes them.
 #   node-calls.sh        Calls a function on a node.
 #   main.sh              Reads the arguments, and runs the command.
 # shellcheck disable=SC2013,SC2016,SC2029,SC2034,SC2046,SC2086  # queries, remote commands, unused settings, intended word splitting
@@ -218,6 +220,7 @@ ADMITTING_PORTS='9092 8081'
 ADMISSION_ADVICE='To admit an application, add its security group, prefix list or CIDR block to `network.clients` in the profile, or `vpc` for the whole VPC, and render again.'
 AWAITS_CLIENTS='yes'
 CONNECT_WITHOUT_ROLE=''
+NAMES_CLIENTS=''
 NAMES_VPC=''
 DATA_MOUNT='/data'
 DECODES_USER_DATA='yes'
@@ -2400,6 +2403,18 @@ plan_unknown_retention() {
   plan_deletion_question
 }
 
+# plan_closing PORT SOURCE: if the profile names no clients, the files may merely lack what an earlier output directory had.
+plan_closing() {
+  local option=--yes
+  if [[ " $ADMITTING_PORTS " != *" $1 "* ]]; then return; fi
+  plan_step "CLOSE port $1 to $2."
+  if [[ -z $NAMES_CLIENTS && $name != restore ]]; then
+    option=none
+    log_once "The profile does not say who may connect. To keep your clients, list them under network.clients, and render again."
+  fi
+  plan_question "Clients that connect from there will be cut off. Close these ports?" $option
+}
+
 # plan_backup_days OLD_DAYS
 plan_backup_days() {
   [[ $1 && $BACKUP_DAYS ]] && (($1 > BACKUP_DAYS)) || return 0
@@ -3586,8 +3601,8 @@ kept_security_groups=''
 
 check_network() { security_group=$(find_security_group); }
 
-# Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address), `admitted` (those
-# that reach the first port already), a CIDR block, a security group or a prefix list.
+# Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address), `admitted` (for a
+# new port, those that reach the first port), a CIDR block, a security group or a prefix list.
 plan_security_group() {
   local rules='' kind ports reached sources source port missing own_address=''
   if [ -z "$RULES" ]; then return; fi
@@ -3596,7 +3611,12 @@ plan_security_group() {
   while read -r kind ports; do
     if [ "$kind" = here ] && ! needs_ssh; then continue; fi
     reached=$ports
-    if [ "$kind" = admitted ]; then reached=${ports%% *}; fi
+    if [ "$kind" = admitted ]; then
+      reached=${ports%% *}
+      # A port with any rule is not new. So this row comes first, or an interrupted run would have left the nodes' rule.
+      ports=$(printf '%s\n' $ports | select_rows port all "port!=$(select_rows 'port source' port <<< "$rules")" | xargs)
+      if [ -z "$ports" ]; then continue; fi
+    fi
     sources=$(rule_sources "$kind" "$(select_rows 'port source' source "port=$reached" source!=nodes <<< "$rules")")
     if [ "$kind" = here ]; then own_address=$sources; fi
     for source in $sources; do
@@ -3608,7 +3628,7 @@ checkip.amazonaws.com reports as the address of this machine}."
       if [ "$security_group" ]; then pause=20; fi
       if [[ $security_group && $kind != nodes && $kind != here ]]; then mark_plan_risky; fi
     done
-  done <<< "$RULES"
+  done <<< "$(sed -n '/^admitted /p' <<< "$RULES" && sed '/^admitted /d' <<< "$RULES")"
   plan_ssh_removal "$rules" "$own_address"
 }
 
@@ -8489,8 +8509,8 @@ elect_leaders() {
 # Prints when this node last elected by that setting, and when its broker started, in seconds since 1970.
 print_election_times() {
   local started
-  started=$(docker inspect -f '{{.State.StartedAt}}' broker) || return
-  echo "$(cat "$MOUNT/.elected" 2> /dev/null || echo 0) $(date -d "$started" +%s)"
+  started=$(docker inspect -f '{{.State.StartedAt}}' broker | date -f - +%s) && [ "$started" ] || return
+  echo "$(cat "$MOUNT/.elected" 2> /dev/null || echo 0) $started"
 }
 
 # Like check_cluster, it succeeds even if it prints a problem.
@@ -8695,7 +8715,7 @@ install_files() {
   # An interrupted roll may have left a file that this one has not planned.
   if [ "$1" != restart_kafka ]; then rm -f docker-compose.yml.new; fi
   files=$(for file in docker-compose.yml acls; do if [ -e $file.new ]; then echo $file; fi; done)
-  for file in $files; do cp -p $file $file.old && cat $file.new > $file || return; done
+  for file in $files; do touch $file && cp -p $file $file.old && cat $file.new > $file || return; done
   errors=$("$@" 2>&1) || status=1
   if [ $status = 1 ]; then
     for file in $files; do cat $file.old > $file; done
@@ -9212,6 +9232,54 @@ list_quorum() {
 }
 
 describe_quorum() { tool timeout 60 kafka-metadata-quorum --bootstrap-server $BOOTSTRAP describe --replication; }
+
+# ==> split-acls.sh <==
+#!/bin/bash
+# Splits each line of kafka-acls options into several lines, each with one operation and one resource.
+split_acls() {
+  awk -F ' --' '
+    /^user / {print}
+    /^--/ {
+      names = $NF ~ /^resource-pattern-type/ ? " --" $NF : ""
+      for (i = 2; i <= NF; i++)
+        for (j = i + 1; j <= NF; j++)
+          if ($i ~ /^operation/ && $j !~ /^(operation|resource-)/) print $1 " --" $i " --" $j names
+    }'
+}
+
+# ==> grants.sh <==
+# On a node: remembers the users and ACLs that the profile has granted, and revokes them.
+# The list is on the data volume, so that it outlives the instance. Each line is a user, or one operation on one resource.
+
+# Prints all that a profile has granted on this node, and that has not been revoked.
+print_grants() {
+  { if [ -e "$MOUNT/.users-granted" ]; then cat "$MOUNT/.users-granted"; fi && print_acls | split_acls; } | sort -u
+}
+
+# The boot steps of older nodes keep no list.
+record_grants() {
+  local file=$MOUNT/.users-granted
+  mountpoint -q "$MOUNT" && print_grants > "$file.new" && sync "$file.new" && mv "$file.new" "$file"
+}
+
+# revoke_grants GRANTS: removes them from Kafka, if this is the node that creates the users.
+revoke_grants() (
+  grants=$1
+  if [ -z "$(users_step)" ]; then exit; fi
+  # shellcheck disable=SC1091  # The node's own functions know how this release stores a user.
+  . /etc/kafka-node/support.sh && read_acls || exit
+  while IFS= read -r line; do
+    if grep -qxF -e "$line" <<< "$grants"; then remove_acl "$line" < /dev/null || fail "could not revoke: $line"; fi
+  done < <(list_stale_acls)
+)
+
+# forget_grants GRANTS
+forget_grants() {
+  local file
+  for file in "$MOUNT"/.users-{made,granted}; do
+    if [ -e "$file" ]; then { grep -vxF -e "$1" "$file" || [ $? = 1 ]; } > "$file.new" && mv "$file.new" "$file" || return; fi
+  done
+}
 
 # ==> node-calls.sh <==
 # Calls a function on a node.

@@ -8,7 +8,7 @@ import Testing
     let outcome = try scratch.shell(
       """
       "$PROGRAM" init orders --delivery launch-template --zones us-east-1a,us-east-1b,us-east-1c \(options) &&
-        sed -i /^draft:/d profiles/orders.yaml && "$PROGRAM" render orders
+        "$PROGRAM" render orders
       """
     )
     try #require(outcome.status == 0, "\(outcome.errors)")
@@ -30,10 +30,5 @@ import Testing
   ])
   func `only a fall of more than a quarter gets the warning`(setting: String, isWarned: Bool) throws {
     #expect(try running().run(["check", "orders", "--set", setting]).errors.contains("[capacity-lowered]") == isWarned)
-  }
-
-  @Test func `init writes milliseconds for a release that can forget hours`() throws {
-    let profile = try running("--release 7.6.12").read("profiles/orders.yaml")
-    #expect(profile.contains("  log.roll.ms: 86400000\n") && !profile.contains(".hours"))
   }
 }

@@ -59,7 +59,7 @@ import Testing
     let later = Self.three.replacing("count: 3", with: "count: 6") + group
     let scratch = try rendered(group, then: later)
     let outcome = try scratch.run(["render", "shop.yaml"])
-    #expect(outcome.output.contains("  brokers 1, 2 and 3: nothing to do"), "\(outcome.output)")
+    #expect(outcome.output.contains("  brokers 1, 2 and 3: no restart is needed"), "\(outcome.output)")
     #expect(
       outcome.output.contains(
         "  step 1: `./output/shop/cluster.sh launch` deploys the new files to AWS, and launches brokers 4, 5 and 6\n"
@@ -80,18 +80,17 @@ import Testing
     #expect(!none.output.contains("cluster.sh"))
   }
 
-  @Test func `changed client ranges come with commands to authorize and revoke them`() throws {
+  @Test func `changed client ranges come with roll, and a command to revoke the old ones`() throws {
     let scratch = try rendered(
       "network: {clients: [10.0.0.0/8]}\n",
       then: Self.three + "network: {clients: [10.1.0.0/16]}\n"
     )
     let output = try scratch.run(["render", "shop.yaml"]).output
-    func command(_ verb: String, _ range: String) -> String {
-      "; for PORT in 8081 8082 9092 29092; do aws ec2 \(verb)-security-group-ingress --region us-east-1 --group-id $GROUP --protocol tcp --port $PORT "
-        + "--cidr \(range) > /dev/null; done\n"
-    }
-    #expect(output.contains("\(command("authorize", "10.1.0.0/16"))  step 2: GROUP=$(aws "), "\(output)")
-    #expect(output.contains(command("revoke", "10.0.0.0/8")), "\(output)")
+    let revocation =
+      "; for PORT in 8081 8082 9092 29092; do aws ec2 revoke-security-group-ingress --region us-east-1 --group-id $GROUP --protocol tcp --port $PORT "
+      + "--cidr 10.0.0.0/8 > /dev/null; done\n"
+    #expect(output.contains("roll` deploys the change to AWS\n  step 2: GROUP=$(aws "), "\(output)")
+    #expect(output.contains(revocation), "\(output)")
     #expect(try rendered(then: Self.three).run(["check", "shop.yaml"]).errors.contains("ranges-changed") == false)
   }
 
@@ -142,8 +141,8 @@ import Testing
     #expect(
       outcome.output.contains(
         """
-          next: brokers 1, 2 and 3: `./output/shop/cluster.sh roll` applies the users and ACLs, and lists any that are no longer in \
-        the profile; they stay active until you delete them
+          next: brokers 1, 2 and 3: `./output/shop/cluster.sh roll` applies the users and ACLs, and asks before it revokes any \
+        that the profile has dropped
 
         """
       ),

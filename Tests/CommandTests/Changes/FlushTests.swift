@@ -33,6 +33,7 @@ import Testing
   private func makeOld() throws {
     let edit =
       "sed -i '/KAFKA_LOG_FLUSH/d; s/repair_time_indexes/true/' output/shop/broker-*/{docker-compose.yml,user-data.yaml}"
+      + " && rm output/shop/broker-*/launch-template.json"
     try #require(try scratch.shell(edit).status == 0)
   }
 

@@ -13,10 +13,10 @@ import Testing
     ).output
   }
 
-  @Test func `the files list the state that render checked them against, and a draft lists none`() throws {
+  @Test func `the files list the state that render checked them against, and none with --not-launched`() throws {
     let output = try run(
       profile("shop", release: "8.1.0", ""),
-      "states; for edit in release=8.2.0 broker.num.partitions=2 release=8.3.0 draft=true; do edits+=\" --set $edit\"; render $edits; states; done"
+      "states; for edit in release=8.2.0 broker.num.partitions=2 release=8.3.0; do edits+=\" --set $edit\"; render $edits; states; done\nrender $edits --not-launched; states"
     )
     #expect(
       output.replacing("release:", with: "") == "8.1 over -\n8.2 over 8.1\n8.2 over 8.1\n8.3 over 8.2\n8.3 over -\n"
@@ -31,11 +31,11 @@ import Testing
     #expect(output.replacing("release:", with: "") == "8.2 over 8.1\n8.2 over 8.[0-2]/* [0-7].*\n")
   }
 
-  @Test func `a draft keeps a removed block for each Terraform volume that it drops`() throws {
+  @Test func `--not-launched keeps a removed block for each Terraform volume that it drops`() throws {
     let output = try run(
-      profile("shop", release: "8.3.0", "draft: true\ndelivery: [terraform]"),
+      profile("shop", release: "8.3.0", "delivery: [terraform]"),
       """
-      render --set nodes.count=4; render; render --check
+      render --not-launched --set nodes.count=4; render --not-launched; render --check
       jq -r '.removed[].from' output/shop/terraform/kafka/main.tf.json | grep volume
       """
     )

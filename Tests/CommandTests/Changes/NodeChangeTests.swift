@@ -37,7 +37,7 @@ import Testing
     let outcome = try rendered().run(["render", "kraft-prod", "--set", "broker.log.retention.hours=24"])
     #expect(notes(outcome) == [])
     #expect(
-      outcome.output.hasSuffix(
+      outcome.output.hasPrefix(
         """
         output/kraft-prod: 3 nodes; the user-data is output/kraft-prod/broker-1/user-data.gz.base64 (one for each broker)
           brokers 1, 2 and 3: the change to `controller` and `broker` needs a restart
@@ -62,10 +62,14 @@ import Testing
 
   @Test func `a new boot script needs no action on running instances`() throws {
     let scratch = try rendered()
-    #expect(try scratch.shell("sed -i 's/ timeout 5m / timeout 6m /' output/*/*/user-data.yaml").status == 0)
+    #expect(
+      try scratch.shell(
+        "sed -i 's/ timeout 5m / timeout 6m /' output/*/*/user-data.yaml; rm output/*/*/launch-template.json"
+      ).status == 0
+    )
     #expect(
       try notes(scratch.run(["check", "kraft-prod"]))
-        == [all + "nothing to do now; instances launched later get the new /usr/sbin/kafka-node"]
+        == [all + "no restart is needed; instances launched later get the new /usr/sbin/kafka-node"]
     )
   }
 
@@ -100,7 +104,7 @@ import Testing
     #expect(try scratch.shell("echo more >> output/kraft-prod/README.md").status == 0)
     #expect(
       try notes(scratch.run(["check", "kraft-prod"]))
-        == [all + "nothing to do; nothing on the running instance changes"]
+        == [all + "no restart is needed; nothing on the running instance changes"]
     )
   }
 
@@ -110,7 +114,7 @@ import Testing
     #expect(try scratch.shell("sed -i 's/REGISTRY_HOST_NAME: kafka-2/REGISTRY_HOST_NAME: other/' \(path)").status == 0)
     #expect(
       try notes(scratch.run(["check", "kraft-prod"])) == [
-        "kafka-cloud-init: note: output/kraft-prod, brokers 1 and 3: nothing to do; nothing on the running instance "
+        "kafka-cloud-init: note: output/kraft-prod, brokers 1 and 3: no restart is needed; nothing on the running instance "
           + "changes",
         "kafka-cloud-init: note: output/kraft-prod, broker 2: the change to `schema-registry` needs a restart"
           + restart,
@@ -123,7 +127,7 @@ import Testing
     let scratch = try rendered("kraft-prod", groups)
     #expect(
       try scratch.shell(
-        "sed -i 's/REGISTRY_HOST_NAME: kafka-2/REGISTRY_HOST_NAME: other/' output/*/broker-2/docker-compose.yml output/*/brokers/user-data.yaml"
+        "sed -i 's/REGISTRY_HOST_NAME: kafka-2/REGISTRY_HOST_NAME: other/' output/*/broker-2/docker-compose.yml output/*/brokers/user-data.yaml; rm output/*/*/launch-template.json"
       )
       .status == 0
     )
@@ -132,7 +136,7 @@ import Testing
       found.count == 2 && found[1].contains(", broker 2: the change to `schema-registry` needs a restart\n"),
       "\(found)"
     )
-    #expect(found[0].contains(", brokers 1 and 3: nothing to do now; "), "\(found)")
+    #expect(found[0].contains(", brokers 1 and 3: no restart is needed; "), "\(found)")
   }
 
   @Test func `new brokers and rejected changes get no change notes`() throws {
@@ -149,7 +153,7 @@ import Testing
       "\"$PROGRAM\" check kraft-prod --json --set broker.log.retention.hours=24 | jq -r '.[] | [.severity, .id, .message] | @tsv'"
     )
     #expect(
-      outcome.output.hasSuffix(
+      outcome.output.contains(
         "note\tchange-restart\toutput/kraft-prod, brokers 1, 2 and 3: the change to `controller` and `broker` needs a "
           + "restart\n"
       ),

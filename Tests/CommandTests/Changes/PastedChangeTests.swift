@@ -9,7 +9,7 @@ import Testing
   private func plan(_ profile: String, _ settings: [String]) throws -> String {
     let scratch = try Scratch()
     try scratch.write(
-      MarkdownPage.read("profiles/\(profile).yaml").replacing("draft: true", with: ""),
+      MarkdownPage.read("profiles/\(profile).yaml"),
       to: "own/a.yaml"
     )
     _ = try scratch.run(["render", "own/a.yaml"])
@@ -27,7 +27,7 @@ import Testing
     ("kraft-prod", ["topics.events={}"], ["Update the launch template", "Topics"]),
     (
       "asg", ["services=[controller, broker, connect]"],
-      ["Open a port", "Change the instance type or other EC2 settings"]
+      ["Open a port", "Apply new user-data"]
     ),
   ])
   func `the plan names the procedures, and no step that roll does`(
@@ -47,7 +47,12 @@ import Testing
     let scratch = try Scratch()
     _ = try scratch.run(["render", "kraft-prod"])
     let added = try scratch.run(["render", "kraft-prod", "--set", Self.alarms]).output
-    #expect(added.contains(#/roll.*\n.*aws cloudformation deploy .* output/kraft-prod/alarms.yaml/#), "\(added)")
+    #expect(
+      added.contains(
+        #/roll` replaces.*also deploys the alarms.*aws cloudformation deploy .* output/kraft-prod/alarms.yaml/#
+      ),
+      "\(added)"
+    )
     let removed = try scratch.run(["render", "kraft-prod"]).output
     #expect(removed.contains(#/step 1: .*delete-stack --stack-name alarms-kafka-kraft-prod/#), "\(removed)")
     #expect(!scratch.exists("output/kraft-prod/alarms.yaml"))

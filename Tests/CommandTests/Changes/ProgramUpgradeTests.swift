@@ -31,10 +31,9 @@ import Testing
     return outcome
   }
 
-  @Test(arguments: ["", "draft: true"])
-  func `a change of form is reported once, with the file to paste`(draft: String) throws {
+  @Test func `a change of form is reported once, with the file to paste`() throws {
     let scratch = try scratch(
-      "delivery: [launch-template]\n\(draft)",
+      "delivery: [launch-template]",
       brokers: 1,
       options: ["--set", "user_data_form=text"]
     )
@@ -43,7 +42,9 @@ import Testing
     #expect(gzip.contains("use output/shop/broker-1/user-data.gz.base64 and select"))
     #expect(try !render(scratch, topics: 93).errors.contains("changes from"))
     #expect(try render(scratch, topics: 600).errors.contains("run `cluster.sh upload-bundle` first"))
-    #expect(try render(scratch).errors.contains("changes from gzip+base64 with a bundle") == !draft.isEmpty)
+    #expect(try !render(scratch).errors.contains("changes from"))
+    let afresh = try scratch.run(["render", "./shop.yaml", "--not-launched"]).errors
+    #expect(afresh.contains("changes from gzip+base64 with a bundle"))
     let text = try scratch.run(["render", "./shop.yaml", "--set", "user_data_form=text"]).errors
     #expect(text.contains("use output/shop/broker-1/user-data.yaml and clear"))
   }
@@ -69,10 +70,10 @@ import Testing
     #expect(try !isWarned(by: "check"))
   }
 
-  @Test(arguments: ["", "draft: true"])
-  func `--stdout fails for a new bundle, until render has run or the profile names the form`(draft: String) throws {
-    let scratch = try scratch("delivery: [launch-template]\n\(draft)")
-    let profile = ["./shop.yaml"] + topics(600)
+  @Test(arguments: [[], ["--not-launched"]])
+  func `--stdout fails for a new bundle, until render has run or the profile names the form`(options: [String]) throws {
+    let scratch = try scratch("delivery: [launch-template]")
+    let profile = ["./shop.yaml"] + options + topics(600)
     let print = ["render", "--stdout", "--node", "1"] + profile
     for outcome in [try scratch.run(print), try scratch.run(print + ["--output", "empty"])] {
       #expect(outcome.status == 1 && outcome.bytes.isEmpty)
@@ -130,14 +131,14 @@ import Testing
   }
 
   @Test func `a Terraform configuration without the VPC's secondary blocks never gains them`() throws {
-    let scratch = try scratch("delivery: [terraform]")
+    let scratch = try scratch("delivery: [terraform]\nsecurity: {}")
     let root = "output/shop/terraform/main.tf.json"
     _ = try render(scratch)
-    #expect(try scratch.read(root).contains("more_clients"))
+    #expect(try scratch.read(root).contains("kafka.secondary_cidr_blocks :"))
     _ = try scratch.shell("jq 'del(.module.kafka.more_clients)' \(root) > edited; mv edited \(root)")
     for _ in 1...2 {
       _ = try render(scratch)
-      #expect(try !scratch.read(root).contains("more_clients"))
+      #expect(try !scratch.read(root).contains("kafka.secondary_cidr_blocks :"))
     }
   }
 }

@@ -4,19 +4,21 @@ import Testing
 
 /// What `render` says when somebody changes the running quickstart.
 @Suite(.waiting) struct QuickstartChangeTests {
-  /// Renders the quickstart without `draft`, then once after each sed command, and returns the last outcome.
+  /// Renders the quickstart, then once after each sed command, and returns the last outcome.
   private func render(after edits: String...) throws -> Outcome {
-    let scratch = try Scratch(keepsDrafts: true)
+    let scratch = try Scratch(isAsShipped: true)
     try scratch.write(MarkdownPage.read("profiles/quickstart.yaml"), to: "a.yaml")
-    var outcome = try scratch.shell("rm -r profiles; sed -i /^draft:/d a.yaml && \"$PROGRAM\" render a.yaml")
+    var outcome = try scratch.shell("rm -r profiles; \"$PROGRAM\" render a.yaml")
     for edit in edits { outcome = try scratch.shell("sed -i '\(edit)' a.yaml && \"$PROGRAM\" render a.yaml") }
     return outcome
   }
 
-  @Test func `a new cluster gets one line, with the file to paste`() throws {
+  @Test func `a new cluster gets the file to paste, and how to admit an application`() throws {
     #expect(
-      try render().output
-        == "output/quickstart: 1 node; next: paste output/quickstart/broker-1/user-data.yaml; output/quickstart/README.md has the steps\n"
+      try render().output.hasPrefix(
+        "output/quickstart: 1 node; next: paste output/quickstart/broker-1/user-data.yaml; output/quickstart/README.md has the steps\n"
+          + "  To admit an application, add its security group"
+      )
     )
   }
 
@@ -59,14 +61,16 @@ import Testing
   }
 
   @Test(arguments: ["quickstart", "kraft-dev", "prod"])
-  func `plan, the README and the diagram list the ports that the script opens to the VPC`(name: String) throws {
+  func `plan, the README and the diagram list the ports that the script opens to clients`(name: String) throws {
     let scratch = try Scratch()
     _ = try scratch.run(["render", name])
-    let opened = try #require(scratch.read("output/\(name)/cluster.sh").firstMatch(of: /(?m)(?:^|')vpc ([0-9 ]+)/)?.1)
-      .split(separator: " ")
-    #expect(try scratch.run(["plan", name]).output.matches(of: /(\d+) for clients/).map(\.1) == opened)
+    let opened = try #require(
+      scratch.read("output/\(name)/cluster.sh").firstMatch(of: /(?m)(?:^|')admitted ([0-9 ]+)/)?.1
+    )
+    .split(separator: " ").sorted()
+    #expect(try scratch.run(["plan", name]).output.matches(of: /(\d+) for clients/).map(\.1).sorted() == opened)
     let (readme, diagram) = try (scratch.read("output/\(name)/README.md"), scratch.read("output/\(name)/topology.svg"))
-    #expect(name == "quickstart" || readme.matches(of: /\| (\d+) \|[^|]*\| clients/).map(\.1) == opened)
+    #expect(name == "quickstart" || readme.matches(of: /\| (\d+) \|[^|]*\| clients/).map(\.1).sorted() == opened)
     #expect(opened.allSatisfy { diagram.contains($0) })
   }
 }

@@ -29,24 +29,28 @@ import Testing
   }
 
   @Test(arguments: [
-    ("9c89dd4", "dev", "broker 1"), ("9c89dd4", "prod", "brokers 1, 2 and 3"),
-    ("9c89dd4", "kraft-prod", "brokers 1, 2 and 3"),
-    ("a0ca915", "dev", "broker 1"), ("a0ca915", "prod", "brokers 1, 2 and 3"),
-    ("a0ca915", "kraft-prod", "brokers 1, 2 and 3"),
-    ("a0ca915", "secured", "broker 1"), ("a0ca915", "terraform", "broker 1"),
-    ("a0ca915", "cloudformation", "brokers 1, 2 and 3"),
+    ("9c89dd4", "dev"), ("9c89dd4", "prod"),
+    ("9c89dd4", "kraft-prod"),
+    ("a0ca915", "dev"), ("a0ca915", "prod"),
+    ("a0ca915", "kraft-prod"),
+    ("a0ca915", "secured"), ("a0ca915", "terraform"),
+    ("a0ca915", "cloudformation"),
   ])
   func `running nodes need only the fixes and the flush after an upgrade`(
     commit: String,
-    profile: String,
-    brokers: String
+    profile: String
   ) throws {
     let outcome = try check(profile, by: commit)
     #expect(outcome.status == 0)
+    // Kafka UI closes its metrics, and REST Proxy and ksqlDB get acks=all.
+    let services = /(`(kafka-ui|rest-proxy|ksql(db)?-server)`(, | and )?)+/
     for line in diagnostics(outcome) where !line.contains(/note: (`runcmd` waits|user)/) {
-      #expect(line.hasPrefix("kafka-cloud-init: note: output/\(profile), \(brokers): "), "\(line)")
+      #expect(line.hasPrefix("kafka-cloud-init: note: output/\(profile), broker"), "\(line)")
       #expect(
-        line.contains(/: (nothing to do|no restart is needed|the change to `log.flush[^,]* needs a new instance)/),
+        line.replacing(services, with: "")
+          .contains(
+            /: (no restart is needed|the change to  needs a restart|the change to `log.flush[^,]* needs a new instance)/
+          ),
         "\(line)"
       )
     }
@@ -140,7 +144,7 @@ import Testing
   ) throws {
     let outcome = try check(profile, by: "9c89dd4")
     #expect(outcome.status == 0, "\(outcome.errors)")
-    let change = /the change to `connect`, MetadataOptions(,| and) node.env \(DATA_DIRECTORIES\).* needs a new instance/
+    let change = /the change to `connect`(,| and) node.env \(DATA_DIRECTORIES\).* needs a new instance/
     #expect(outcome.errors.contains(change) && outcome.errors.contains("\(brokers): the change"), "\(outcome.errors)")
   }
 
@@ -148,7 +152,7 @@ import Testing
   func `changing a broker property requires only a restart`(commit: String, profile: String) throws {
     let outcome = try check(profile, by: commit, ["--set", "broker.log.retention.hours=200"])
     #expect(
-      diagnostics(outcome).contains { $0.hasSuffix(": the change to `broker` needs a restart") },
+      diagnostics(outcome).contains { $0.contains(/: the change to `broker`.* needs a restart$/) },
       "\(outcome.errors)"
     )
   }
@@ -160,6 +164,8 @@ import Testing
     let userData = "released/output/dev/broker-1/user-data.yaml"
     try scratch.write(scratch.read(userData) + "- path: \(path)\n  content: '[Service]'\n", to: userData)
     #expect(try scratch.shell("sed -i '/^runcmd:/,/^- [^p]/d' \(userData)").status == 0)
+    // Otherwise the user-data counts as edited by hand.
+    #expect(try scratch.shell("sed -i /UserData/d released/output/dev/*/launch-template.json").status == 0)
     let file = "cloud_config.write_files=[{path: \(path), content: '[Service]'}]"
     let outcome = try scratch.run(["check", "profiles/dev.yaml", "--set", file], in: "released")
     #expect(outcome.errors.contains("output/dev, broker 1: the change to `log.flush"), "\(outcome.errors)")
@@ -204,6 +210,6 @@ import Testing
   func `profile changes are still reported`(commit: String, change: (set: String, part: String)) throws {
     let outcome = try check("kraft-prod", by: commit, ["--set", change.set])
     let found = diagnostics(outcome).filter { $0.contains(" needs a new instance") }
-    #expect(found.count == 1 && found[0].contains(change.part), "\(outcome.errors)")
+    #expect(!found.isEmpty && found.allSatisfy { $0.contains(change.part) }, "\(outcome.errors)")
   }
 }

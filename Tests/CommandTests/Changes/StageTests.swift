@@ -117,7 +117,9 @@ final class StagedCluster {
         "finish 1 protect_znodes zookeeper:2181",
       ]
     )
-    #expect(try cluster.render(["security": "{plaintext: clients}"]) == "open-plaintext")
+    #expect(
+      try cluster.render(["security": "{plaintext: clients}", "network": "{clients: [vpc]}"]) == "open-plaintext"
+    )
     #expect(try cluster.steps == ["finish 1,2,3 set_bootstrap localhost:29092"])
   }
 

@@ -41,8 +41,8 @@ import Testing
     let scratch = try rendered(before)
     func hashes() throws -> String { try scratch.shell("grep ^ACCEPTED_HASHES= output/shop/cluster.sh").output }
     let accepted = try hashes()
-    try write("a: {partitions: 2, config: {retention.ms: 9}}", in: scratch)
-    let changes = "partitions from 1 to 2; retention.ms from the default to 9; segment.ms from 5 to the default"
+    try write("a: {partitions: 2, config: {retention.ms: 9000}}", in: scratch)
+    let changes = "partitions from 1 to 2; retention.ms from the default to 9000; segment.ms from 5 to the default"
     let plan = try scratch.run(["diff", "./shop.yaml"]).output
     #expect(
       plan.contains("\n  topic a: \(before.isEmpty ? "new" : changes)\n")

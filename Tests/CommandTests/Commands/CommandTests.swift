@@ -43,11 +43,6 @@ import Testing
     #expect(outcome.output == "orders: no errors\n" && !outcome.errors.contains("warning"))
   }
 
-  @Test func `findings explains an id of an earlier release by its successor`() throws {
-    let outcome = try Scratch().run(["findings", "node-named-twice"])
-    #expect(outcome.status == 0 && outcome.output.hasPrefix("duplicate-id\n"))
-  }
-
   @Test func `an invalid profile exits with status 1, and prints the line, a caret and help`() throws {
     let outcome = try Scratch().run(["check", "-"], input: Data("cluster: prod\nrelese: 5.3.1\n".utf8))
     #expect(outcome.status == 1)

@@ -54,12 +54,12 @@ import Testing
   }
 
   @Test(arguments: ["instance: {type: m5.xlarge}", "backup: {days: 1}"])
-  func `a draft in another subdirectory is not replaced silently, and the printed paths open`(edit: String) throws {
-    let draft = Self.staging.replacing("cluster_id: \(Self.id)", with: "draft: true")
-    try scratch.write(draft, to: "profiles/live/kafka.yaml")
-    try scratch.write(draft + edit, to: "profiles/test/kafka.yaml")
+  func `a copy in another subdirectory is not replaced silently, and the printed paths open`(edit: String) throws {
+    let copy = Self.staging.replacing("cluster_id: \(Self.id)", with: "")
+    try scratch.write(copy, to: "profiles/live/kafka.yaml")
+    try scratch.write(copy + edit, to: "profiles/test/kafka.yaml")
     #expect(try scratch.run(["render", "profiles/live/kafka.yaml"]).status == 0)
-    let outcome = try scratch.run(["render", "kafka.yaml"], in: "profiles/test")
+    let outcome = try scratch.run(["render", "kafka.yaml", "--not-launched"], in: "profiles/test")
     #expect(
       outcome.errors.contains("\nkafka.yaml:1:10: warning: ../../profiles/live/kafka.yaml also has"),
       "\(outcome)"

@@ -9,8 +9,7 @@ import Testing
   init() throws {
     scratch = try Scratch()
     let setup = """
-      "$PROGRAM" init orders --asg --secure --zones us-east-1a,us-east-1b,us-east-1c --hosted-zone /hostedzone/Z123 --email a@example.com &&
-        sed -i /^draft:/d profiles/orders.yaml
+      "$PROGRAM" init orders --asg --zones us-east-1a,us-east-1b,us-east-1c --hosted-zone /hostedzone/Z123 --email a@example.com
       """
     try #require(try scratch.shell(setup).status == 0)
   }
@@ -47,7 +46,11 @@ import Testing
   @Test func `the generated pages link only to their own files, and the program prints the pages that they name`()
     throws
   {
-    #expect(try scratch.run(["render", "orders", "--set", "nodes.count=6"]).status == 0)
+    #expect(
+      try scratch.run([
+        "render", "orders", "--set", "nodes.count=6", "--set", "services=[controller, broker, schema-registry]",
+      ]).status == 0
+    )
     let readme = try scratch.read("output/orders/README.md")
     let files = try scratch.tree("output/orders")
     #expect(readme.matches(of: #/\]\(([^):#]+)[)#]/#).map { String($0.1) }.filter { files[$0] == nil } == [])

@@ -4,18 +4,17 @@ import Testing
 
 /// The mistakes that new users make, and what they are told.
 @Suite(.waiting) struct FirstDayTests {
-  @Test func `a copied draft leaves the original's files alone, but may have its own directory`() throws {
-    let scratch = try Scratch(keepsDrafts: true)
+  @Test func `a copied profile leaves the original's files alone, but may have its own directory`() throws {
+    let scratch = try Scratch(isAsShipped: true)
     try scratch.write(
       scratch.read("profiles/kraft-prod.yaml").replacing("count: 3", with: "count: 1"),
       to: "profiles/staging.yaml"
     )
-    try scratch.endDraft(of: "profiles/kraft-prod.yaml")
     #expect(try !scratch.run(["render", "kraft-prod"]).errors.contains("[duplicate-cluster]"))
     let files = try scratch.tree("output")
     let outcome = try scratch.run(["render", "staging"])
     #expect(
-      outcome.status == 1 && outcome.errors.contains(#/staging.yaml:\d+:\d+: error: profiles/kraft-prod.yaml/#),
+      outcome.status == 1 && outcome.errors.contains(#/staging.yaml:\d+:\d+: warning: profiles/kraft-prod.yaml/#),
       "\(outcome)"
     )
     #expect(try scratch.tree("output") == files)
@@ -27,11 +26,11 @@ import Testing
   }
 
   @Test(arguments: [
-    "mkdir profiles/archive; sed /^draft/d profiles/kraft-dev.yaml > profiles/archive/old.yaml",
+    "mkdir profiles/archive; sed 1d profiles/kraft-dev.yaml > profiles/archive/old.yaml",
     "echo 'extends: kraft-dev.yaml' > profiles/live.yaml",
   ])
   func `an overlay or an archived copy fails no job when a new version changes the files`(copy: String) throws {
-    let outcome = try Scratch(keepsDrafts: true).shell(
+    let outcome = try Scratch(isAsShipped: true).shell(
       """
       set -e
       "$PROGRAM" render kraft-dev &> log
@@ -87,10 +86,10 @@ import Testing
     #expect(outcome.errors.contains(hint), "\(outcome.errors)")
   }
 
-  @Test(arguments: [false, true]) func `a draft of prod on release 8 is first pointed to kraft-prod`(isRendered: Bool)
+  @Test(arguments: [false, true]) func `prod on release 8 is first pointed to kraft-prod`(isRendered: Bool)
     throws
   {
-    let scratch = try Scratch(keepsDrafts: true)
+    let scratch = try Scratch(isAsShipped: true)
     if isRendered { _ = try scratch.run(["render", "prod"]) }
     #expect(
       try scratch.run(["check", "prod", "--set", "release=8.3.0"]).errors.prefix { $0 != "\n" }.contains("`kraft-prod`")
@@ -145,7 +144,7 @@ import Testing
     #expect(outcome.status == 0 && outcome.output.contains("KAFKA_BROKER_ID: 1"))
   }
 
-  @Test(arguments: [("", true), ("--release 5.3.1", true), ("--secure", false), ("--dev", false)])
+  @Test(arguments: [("--no-secure", true), ("--no-secure --release 5.3.1", true), ("", false), ("--dev", false)])
   func `a new profile names REST Proxy if it runs`(options: String, runs: Bool) throws {
     let outcome: Outcome = try Scratch().shell("$PROGRAM init shop \(options) && cat profiles/shop.yaml")
     #expect(outcome.status == 0 && outcome.output.contains(/# By default.*rest-proxy/) == runs)
@@ -153,9 +152,9 @@ import Testing
 
   @Test func `the questions fit the terminal, and warn of an open cluster`() throws {
     let output: String = try Scratch().shell(
-      #"printf '3\nus-east-1a\nno\n\n' | script -qec 'stty cols 50; PATH= "$PROGRAM" init shop --asg' /dev/null"#
+      #"printf '3\nus-east-1a\n\nno\n\n' | script -qec 'stty cols 50; PATH= "$PROGRAM" init shop --asg' /dev/null"#
     ).output
-    #expect(output.contains("anyone in the VPC") && output.contains("survive a\r\nfailure"), "\(output)")
+    #expect(output.contains("read and delete everything") && output.contains("survive a\r\nfailure"), "\(output)")
   }
 
   @Test(arguments: ["gzip", "bundle"]) func `a chosen form is not blamed on the size`(form: String) throws {

@@ -18,7 +18,7 @@ import Testing
     let outcome = try scratch.run(["init", "orders", "--cluster-id", Self.id])
     #expect(
       outcome.output == """
-        profiles/orders.yaml: 3 brokers of Kafka 4.3 (Confluent Platform 8.3.2), about 282 USD a month at us-east-1 prices
+        profiles/orders.yaml: 3 brokers of Kafka 4.3 (Confluent Platform 8.3.2), about 283 USD a month at us-east-1 prices
           next: kafka-cloud-init render orders
 
         """
@@ -29,8 +29,6 @@ import Testing
         # Identifies this cluster. Never change it once launched. In a copy for another cluster, delete it, and change the host names.
         cluster_id: \(Self.id)
         release: 8.3.2
-        # Any change is allowed until `cluster.sh launch`. If you launch another way, delete this line once the brokers run.
-        draft: true
         # Clients and brokers must resolve these host names; {id} is the broker id.
         nodes:
           count: 3
@@ -48,12 +46,15 @@ import Testing
           replica.selector.class: org.apache.kafka.common.replica.RackAwareReplicaSelector
           # Kafka deletes records after 7 days. To change the retention, uncomment and edit this line:
           # log.retention.hours: 168
-        # By default, the cluster runs controller, broker, schema-registry, rest-proxy and kafka-ui.
-        # To run fewer, list those that should stay under `services`; see docs/services.md.
+        # You can add schema-registry, but then every user can delete any schema, even a removed one for up to 90 days.
+        # rest-proxy has no login: whatever runs on its node could read and write every topic. See docs/secure.md.
+        services: [controller, broker, kafka-ui]
+        # TLS, passwords and ACLs. Without this key, anyone who can reach the ports has full access.
+        security: {}
         # The launch sets up daily snapshots of the data volumes; `plan` shows the cost.
         backup: {days: 7}
-        # The user-data is compressed to fit EC2's 16 KB; user-data.yaml is its readable copy.
-        user_data_form: gzip
+        # EC2's 16 KB of user-data are too tight, so the nodes download part of their code from Parameter Store.
+        user_data_form: bundle
         # Brokers create no topics on their own. List yours here; see docs/use.md.
         # topics:
         #   events: {partitions: 6, config: {retention.ms: 86400000}}
@@ -110,32 +111,10 @@ import Testing
   }
 
   @Test func `a type with too little memory is rejected, and the suggested type passes check`() throws {
-    let rejected = try scratch.run(["init", "orders", "--instance-type", "t4g.small"])
+    let rejected = try scratch.run(["init", "orders", "--no-secure", "--instance-type", "t4g.small"])
     #expect(rejected.status == 1 && rejected.errors.contains("help: use `t4g.medium`"), "\(rejected.errors)")
-    #expect(try scratch.run(["init", "orders", "--instance-type", "t4g.medium"]).status == 0)
+    #expect(try scratch.run(["init", "orders", "--no-secure", "--instance-type", "t4g.medium"]).status == 0)
     #expect(try scratch.run(["check", "orders"]).status == 0)
-  }
-
-  @Test(arguments: [("5.3.1", "ksql-server"), ("6.2.1", "ksqldb-server")])
-  func `REST Proxy and ksqlDB get acks=all before release 7`(_ release: String, _ ksql: String) throws {
-    #expect(try scratch.run(["init", "orders", "--release", release]).status == 0)
-    #expect(
-      try scratch.read("profiles/orders.yaml").contains(
-        """
-        services:
-          rest-proxy: {environment: {KAFKA_REST_PRODUCER_ACKS: all}}
-          \(ksql): {environment: {KSQL_KSQL_STREAMS_ACKS: all}}
-
-        """
-      )
-    )
-    #expect(try scratch.run(["render", "orders"]).status == 0)
-    let file = try scratch.read("output/orders/broker-3/docker-compose.yml")
-    #expect(file.contains("KAFKA_REST_PRODUCER_ACKS: all") && file.contains("KSQL_KSQL_STREAMS_ACKS: all"))
-    // Later releases default to acks=all, and a secured cluster runs neither service.
-    #expect(try scratch.run(["init", "later", "--release", "7.0.0"]).status == 0)
-    #expect(try scratch.run(["init", "secured", "--release", release, "--secure"]).status == 0)
-    for name in ["later", "secured"] { #expect(!(try scratch.read("profiles/\(name).yaml")).contains("services:")) }
   }
 
   @Test(arguments: [
@@ -144,10 +123,10 @@ import Testing
     ["--address", "10.0.1.11,10.0.1.12,10.0.1.13", "--zones", "us-east-1a"],
     ["--instance-type", "m6i.xlarge", "--volume-size", "500", "--key-name", "ops", "--administrators", "10.1.0.0/16"],
   ])
-  func `the profile renders unchanged, and has at most 27 lines without comments`(_ options: [String]) throws {
+  func `the profile renders unchanged, and has at most 28 lines without comments`(_ options: [String]) throws {
     let written = try scratch.run(["init", "new"] + options)
     #expect(written.status == 0, "\(written.errors)")
-    #expect(try scratch.read("profiles/new.yaml").split(separator: "\n").filter { !$0.contains("# ") }.count <= 27)
+    #expect(try scratch.read("profiles/new.yaml").split(separator: "\n").filter { !$0.contains("# ") }.count <= 28)
     let rendered = try scratch.run(["render", "new"])
     #expect(rendered.status == 0, "\(rendered.errors)")
   }
@@ -176,10 +155,10 @@ import Testing
     #expect(try scratch.run(["render", "new"]).output.contains(", nothing changes; "))
   }
 
-  @Test(arguments: [[], ["--secure"], ["--release", "5.3.1"]])
+  @Test(arguments: [[], ["--no-secure"], ["--release", "5.3.1"]])
   func `--asg needs no subnets or security groups, and renders one launch template`(_ options: [String]) throws {
     let zones = ["--zones", "us-east-1a,us-east-1b,us-east-1c", "--hosted-zone", "Z0123456789"]
-    #expect(try scratch.run(["init", "orders", "--asg"] + zones + options).status == 0)
+    #expect(try scratch.run(["init", "orders", "--asg", "--email", "a@corp.com"] + zones + options).status == 0)
     let profile = try scratch.read("profiles/orders.yaml")
     for line in ["identity: volume", "route53: {zone_id: Z0123456789}", "delivery: [launch-template]"] {
       #expect(profile.contains("\n\(line)\n"), "\(profile)")
@@ -189,7 +168,7 @@ import Testing
     // The boot steps of a secured cluster need a bundle.
     let notes = rendered.errors.matches(of: /note: .*/).filter { !$0.0.contains("user_data_form: bundle") }
     #expect(rendered.status == 0 && notes.isEmpty, "\(rendered.errors)")
-    #expect(options == ["--secure"] || !rendered.errors.contains("note:"))
+    #expect(options != ["--no-secure"] || !rendered.errors.contains("note:"))
     #expect(rendered.output.contains("paste output/orders/brokers/user-data."))
     #expect(try scratch.tree("output").keys.filter { $0.hasSuffix("launch-template.json") }.count == 1)
   }
@@ -355,7 +334,7 @@ import Testing
     let outcome = try answering(
       [
         "Our Orders", "orders", "many", "5000", "2", "", "", "us-east-1", "us-east-1a, us-east-1b us-east-1c",
-        "perhaps", "YES", "", "ops", "ops@example.com",
+        "", "perhaps", "YES", "", "ops", "ops@example.com",
       ],
       ""
     )
@@ -381,12 +360,13 @@ import Testing
   @Test(.enabled(if: works("script --version"), "needs script of util-linux"))
   func `the default zones and the account come from the AWS CLI, with instance metadata disabled`() throws {
     let outcome = try answering(
-      ["", "", "", ""],
+      ["", "", "", "", "", ""],
       aws: "[ $1 = sts ] && echo 012345678901 || printf 'us-east-1d\\nus-east-1b\\nus-east-1a\\nus-east-1c\\n'"
     )
     #expect(outcome.status == 0, "\(outcome.output)")
     #expect(outcome.output.contains("Availability Zones [us-east-1a,us-east-1b,us-east-1c]: "))
     #expect(try scratch.read("profiles/orders.yaml").contains("zones: [us-east-1a, us-east-1b, us-east-1c]\n"))
+    #expect(try scratch.read("profiles/orders.yaml").contains("\nsecurity: {}\n"), "Enter secures the cluster")
     let calls = try scratch.read("calls").split(separator: "\n").sorted()
     try #require(calls.count == 2, "\(calls)")
     #expect(
@@ -398,7 +378,7 @@ import Testing
   @Test(.enabled(if: works("script --version"), "needs script of util-linux"))
   func `a hanging AWS CLI is abandoned silently`() throws {
     let start = Date.now
-    let outcome = try answering(["", "eu-west-1a", "", ""], aws: "echo trouble >&2; exec sleep 60")
+    let outcome = try answering(["", "eu-west-1a", "", "", "", ""], aws: "echo trouble >&2; exec sleep 60")
     #expect(outcome.status == 0 && !outcome.output.contains("trouble"), "\(outcome.output)")
     #expect(Date.now.timeIntervalSince(start) < 20)
   }
@@ -415,7 +395,7 @@ import Testing
   func `a VPC is validated, and needs a subnet for each zone`() throws {
     let (vpc, subnets) = ("vpc-0123456789abcdef0", (1...3).map { "subnet-0123456789abcdef\($0)" })
     let outcome = try answering([
-      "", "eu-west-1a,eu-west-1b,eu-west-1c", "", "", "mine", vpc, "", subnets.joined(separator: ","),
+      "", "eu-west-1a,eu-west-1b,eu-west-1c", "mine", vpc, "", subnets.joined(separator: ","), "no", "",
     ])
     #expect(outcome.status == 0 && outcome.output.contains("  enter 3 values, one for each zone"), "\(outcome.output)")
     let text = try scratch.read("profiles/orders.yaml")
@@ -444,7 +424,7 @@ import Testing
   }
 
   @Test func `a single broker listens on 9092, as three do`() throws {
-    #expect(try scratch.run(["init", "orders", "--brokers", "1", "--zones", "us-east-1a"]).status == 0)
+    #expect(try scratch.run(["init", "orders", "--no-secure", "--brokers", "1", "--zones", "us-east-1a"]).status == 0)
     let plan = try scratch.run(["plan", "orders"]).output
     #expect(
       plan.contains("  clients    kafka.orders.internal:9092 (PLAINTEXT)\n")

@@ -7,7 +7,6 @@ import Testing
   private static let head = """
     cluster: ferry
     release: 8.3.2
-    draft: true
     cluster_id: q1Sh3xWcT0mB7uYkLp9ZaA
     nodes: {count: 3, host: 'kafka-{id}.ferry.internal', zones: [us-east-1a, us-east-1b, us-east-1c]}
 
@@ -211,7 +210,7 @@ import Testing
   @Test func `a secured cluster is not told to raise the hop limit`() throws {
     let profile = "instance: {policies: [A]}\nservices: {connect: {on: [1]}}\n"
     #expect(try run(["check"], profile + "security: {}").contains("help: give the service its own AWS credentials"))
-    #expect(try severity(of: "role-out-of-reach", profile) == "")
+    #expect(try severity(of: "role-out-of-reach", profile) == "note")
   }
 
   @Test(arguments: [

@@ -60,12 +60,12 @@ import Testing
       ]
     )
     let lines = outcome.output.split(separator: "\n")
-    try #require(lines.count == 2)
+    try #require(lines.count == 4)
     #expect(
       lines[0]
         == "output/dev: 1 node; next: run ./output/dev/cluster.sh launch, or `cluster.sh prepare` and paste output/dev/broker-1/user-data.gz.base64; output/dev/README.md has the steps"
     )
-    #expect(lines[1].hasPrefix("output/prod: 3 nodes"))
+    #expect(lines[1].hasPrefix("  To admit an application, ") && lines[2].hasPrefix("output/prod: 3 nodes"))
   }
 
   @Test(arguments: ["new", "new/and/deeper", "new/", ".", "./new", "profiles/../new"])
@@ -318,7 +318,7 @@ import Testing
 
   @Test(arguments: ["kraft-dev", "kraft-prod", "quickstart"])
   func `the first render of a shipped profile passes --strict, and its page shows no backtick`(name: String) throws {
-    let scratch = try Scratch(keepsDrafts: true)
+    let scratch = try Scratch(isAsShipped: true)
     let outcome = try scratch.run(["render", name, "--strict"])
     #expect(outcome.status == 0 && !outcome.errors.contains("`delivery`"), "\(outcome.errors)")
     #expect(try !scratch.read("output/\(name)/index.html").contains(/<strong>[^<]*`/))

@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("--asg --secure --zones us-east-1a,us-east-1b,us-east-1c --instance-type t3.small", 0),
+    ("--no-secure --brokers 1 --instance-type t3.small", 0),
     ("--dev --instance-type t3.micro", 1024 - 256 - 150 - 500),
   ])
   func `plan subtracts the overhead, and notes once if nothing is left`(options: String, left: Int) throws {

@@ -41,6 +41,6 @@ import Testing
 
   @Test func `every id is used in the sources`() throws {
     let declared = Set(try Self.matches(of: #"static let \K\w+(?=: Self = \.init\(")"#))
-    #expect(declared.subtracting(try Self.matches(of: #"\.\K[a-z]\w+"#)) == ["codeOmitted"])
+    #expect(declared.subtracting(try Self.matches(of: #"\.\K[a-z]\w+"#)) == [])
   }
 }

@@ -47,7 +47,7 @@ import Testing
       """
       CHECKOUT='\(Scratch.checkout.path)' HOME=$PWD AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount())
       . "$CHECKOUT/Tests/CommandTests/Documentation/stand-ins.sh"
-      kafka-cloud-init \(Self.initOrders.joined(separator: " ")) --delivery launch-template --email ops@example.com \(path == "docs/secure.md" ? "--secure" : "")
+      kafka-cloud-init \(Self.initOrders.joined(separator: " ")) --delivery launch-template --email ops@example.com
       kafka-cloud-init render orders
       . output/orders/variables.sh
       select_broker 1

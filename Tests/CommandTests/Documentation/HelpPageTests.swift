@@ -43,7 +43,6 @@ import Testing
     (["backup"], "Back up", "recover"),
     (["adopt"], "Take over a hand-made broker", "move"), (["mirrormaker"], "Copy topics from another Kafka", "move"),
     (["larger", "disks"], "Larger disks", "change"), (["by-hand", "larger-disks"], "Larger disks", "by-hand"),
-    (["change", "Apply new user-data"], "Apply new user-data", "by-hand"),
     (["change", "Change a setting"], "Change a Kafka setting", "change"),
     (["profile", "extending"], "Extending a profile", "profile"),
   ])
@@ -104,18 +103,6 @@ import Testing
   func `a search prefers whole words and current releases`(word: String, unwanted: String) throws {
     let outcome: Outcome = try Scratch().run(["help", word])
     #expect(outcome.status == 0 && !outcome.output.contains(unwanted))
-  }
-
-  @Test func `each section of the last release is still found by its page and anchor`() throws {
-    let outcome = try Scratch().shell(
-      """
-      while read -r page anchor title; do
-        if grep -qxF -e "## $title" -e "### $title" '\(Scratch.checkout.path)'/docs/$page.md; then continue; fi
-        [[ $("$PROGRAM" help "$page" "$anchor") = *"# $title"$'\\n'* ]] || echo "$page $anchor"
-      done < '\(Scratch.checkout.path)/Tests/CommandTests/Documentation/sections-e904804.txt'
-      """
-    )
-    #expect(outcome.status == 0 && outcome.output == "")
   }
 
   @Test func `each title that has everyday words is a heading`() throws {

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Makes each profile edit of the manual in the README's two clusters and in the tutorial's, while they run.
+/// Makes each profile edit of the manual in `quickstart`, in the README's cluster with `--no-secure`, and in the tutorial's, while they run.
 ///
 /// An edit is a block `yaml edit=CLUSTERS`, with a key of `targets`, or `next` to continue from the previous edit. If a `text` block
 /// follows its `render`, the output must have that text, where `…` stands for anything. The page must name each warning's id.
@@ -10,10 +10,10 @@ import Testing
   private static let all = ["quickstart", "orders", "tutorial"]
   /// For `secured`, the README's clusters get `security` first.
   ///
-  /// A `draft` is not running, and has a test of its own.
+  /// A `new` cluster is not running, and has a test of its own.
   private static let targets = [
     "quickstart": ["quickstart"], "orders": ["orders", "tutorial"], "unsecured": ["orders"], "both": all,
-    "secured": all, "draft": [],
+    "secured": all, "new": [],
   ]
 
   private func name(of target: String) -> String { target == "tutorial" ? "orders" : target }
@@ -30,8 +30,8 @@ import Testing
     let outcome = try scratch.shell(
       """
       ZONE=Z0765432QRSTUVWXYZABC
-      \(cluster == "orders" ? creation.replacing("kafka-cloud-init", with: "\"$PROGRAM\"") : "")
-      sed -i 's/^draft:.*/\(isSecured && target != "tutorial" ? "security: {}" : "")/' profiles/\(cluster).yaml
+      \(cluster == "orders" ? creation.replacing("kafka-cloud-init", with: "\"$PROGRAM\"") + (target == "orders" ? " --no-secure" : "") : "")
+      echo '\(isSecured && target != "tutorial" ? "security: {}" : "")' >> profiles/\(cluster).yaml
       "$PROGRAM" render \(cluster)
       """
     )

@@ -57,7 +57,7 @@ import Testing
       { BASH_ENV= \(try readme.code("Prepare")) } > prepared
       . output/orders/variables.sh
       # Do what `prepare` asks of the user's own security group and role.
-      for port in $(sed -n 's/ from the nodes//p; s/ from the VPC//p' prepared | tr -s ', ' '\\n' | sort -u); do
+      for port in $(sed -n 's/ from the nodes//p; s/ from the VPC//p; s/ from your applications//p' prepared | tr -s ', ' '\\n' | sort -u); do
         aws ec2 authorize-security-group-ingress --group-id $GROUP --protocol tcp --port $port --cidr 10.0.0.0/8 > log
       done
       for file in $(sed -n 's/^Add \\([^ ]*\\) to the role.*/\\1/p' prepared); do
@@ -70,7 +70,6 @@ import Testing
       select_broker 1 > log
       [[ $INSTANCE = i-* && $VOLUME = vol-* ]]
       output/orders/cluster.sh status > log
-      sed -i /^draft:/d profiles/*.yaml
       tail -n 1 log
       \(after)
       """
@@ -81,7 +80,7 @@ import Testing
     let after = """
       grep -c 'not being backed up' log || true
       aws dlm get-lifecycle-policies --query 'length(Policies)'
-      kafka-cloud-init render orders --set broker.log.retention.hours=24 &> log
+      kafka-cloud-init render orders --set broker.log.retention.hours=720 &> log
       output/orders/cluster.sh launch --no-wait &> log
       inspect > log
       ls lab | grep -c no-agent || true
@@ -119,8 +118,8 @@ import Testing
       \(try MarkdownPage("README.md").code("init"))
       cat >> profiles/orders.yaml << 'EOF'
       instance: {tags: {'cost center': 'a, "b" \\ it''s $DIRECTORY'}}
-      services: {controller: {on: [1, 2, 3]}, broker: }
       EOF
+      sed -i 's/^services:.*/services: {controller: {on: [1, 2, 3]}, broker: }/' profiles/orders.yaml
       rm -r output
       kafka-cloud-init render orders
       """
@@ -161,7 +160,7 @@ import Testing
       count
       """
     let found = try follow(MarkdownPage("README.md").code("init"), after: after)
-    #expect(found == Self.group + "kafka-orders-broker-1-down\n13 1 1 3 1 1 1\n0 0 0 0 0 0 0\n")
+    #expect(found == Self.group + "kafka-orders-broker-1-down\n15 1 1 3 1 1 1\n0 0 0 0 0 0 0\n")
   }
 
   @Test func `without route53, a group gets its DNS records, and status shows its instances that have no volume yet`()
@@ -174,7 +173,7 @@ import Testing
       { output/orders/cluster.sh status || true; } | grep -oE 'booting|no instance|not attached a data volume|cluster.sh launch'
       """
     let setup = """
-      kafka-cloud-init init orders \(Self.zones) --delivery launch-template
+      kafka-cloud-init init orders --no-secure --clients vpc \(Self.zones) --delivery launch-template
       kafka-cloud-init render orders --set identity=volume
       """
     let expected = Self.group.replacing("192.0.2.1", with: "instance") + "booting\nnot attached a data volume\n"
@@ -198,7 +197,7 @@ import Testing
       subnet() { aws ec2 create-subnet --vpc-id $VPC --availability-zone us-east-1a --cidr-block $1 --query Subnet.SubnetId --output text; }
       aws ec2 modify-subnet-attribute --subnet-id "$(subnet 10.0.1.0/24)" --map-public-ip-on-launch
       subnet 10.0.2.0/24 > private
-      kafka-cloud-init init orders --brokers 1 --zones us-east-1a --delivery launch-template --security-groups \
+      kafka-cloud-init init orders --no-secure --clients vpc --brokers 1 --zones us-east-1a --delivery launch-template --security-groups \
         "$(aws ec2 create-security-group --group-name own --description own --vpc-id $VPC --query GroupId --output text)"
       sed -i '/^cluster_id/d' profiles/orders.yaml
       kafka-cloud-init render orders
@@ -222,7 +221,7 @@ import Testing
       aws iam create-instance-profile --instance-profile-name own
       aws iam add-role-to-instance-profile --instance-profile-name own --role-name own
       printf '%s\\n' 'cluster: orders' 'release: 8.3.0' 'nodes: {count: 1, host: kafka.internal, zones: [us-east-1a]}' > orders.yaml
-      kafka-cloud-init render orders.yaml --delivery launch-template --set \(setting)
+      kafka-cloud-init render orders.yaml --delivery launch-template --set network.clients=[vpc] --set \(setting)
       """
     let found = try follow(setup)
     #expect(found.hasPrefix("instances: 1\n") && found.hasSuffix("healthy\n"), "\(found)")
@@ -230,7 +229,7 @@ import Testing
 
   @Test func `a broker on Debian is reachable over SSH, and status gives the cause when it is not`() throws {
     let setup = """
-      kafka-cloud-init init orders --brokers 1 --zones us-east-1a --delivery launch-template
+      kafka-cloud-init init orders --no-secure --clients vpc --brokers 1 --zones us-east-1a --delivery launch-template
       kafka-cloud-init render orders --set instance.operating_system=debian-13
       """
     let after = "touch lab/shut; { output/orders/cluster.sh status || true; } | grep -o 'It has no IAM role'"
@@ -239,7 +238,7 @@ import Testing
 
   @Test func `each broker gets its own group from the files of delivery autoscaling`() throws {
     let setup = """
-      kafka-cloud-init init orders --brokers 1 --zones us-east-1a --delivery autoscaling \
+      kafka-cloud-init init orders --no-secure --clients vpc --brokers 1 --zones us-east-1a --delivery autoscaling \
         --subnets "$(aws ec2 describe-subnets --filters Name=availability-zone,Values=us-east-1a --query 'Subnets[0].SubnetId' --output text)" \
         --security-groups "$(aws ec2 create-security-group --group-name own --description own --query GroupId --output text)"
       kafka-cloud-init render orders
@@ -253,7 +252,7 @@ import Testing
     let setup = """
       \(try MarkdownPage("README.md").code("init"))
       KEY=$(aws kms create-key --query KeyMetadata.Arn --output text)
-      kafka-cloud-init render orders --set data.volume.kms_key=$KEY --set 'instance={key_name: own, tags: {team: a}, root_volume: {iops: 4000, throughput: 200}}'
+      kafka-cloud-init render orders --not-launched --set data.volume.kms_key=$KEY --set 'instance={key_name: own, tags: {team: a}, root_volume: {iops: 4000, throughput: 200}}'
       """
     let after = """
       fields() { jq -S '.TagSpecifications[].Tags |= sort | {ImageId, InstanceType, KeyName, BlockDeviceMappings, MetadataOptions, TagSpecifications}'; }
@@ -301,7 +300,9 @@ import Testing
       export -f curl
       kafka-cloud-init render quickstart > log
       console output/quickstart < /dev/null
-      for edit in '/^draft:/d; s/partitions: 3/partitions: 6/' 's/host: kafka-{id}/&.quickstart.internal/' \
+      # Every team's quickstart looks the same, so its owner confirms it once.
+      eval "$(output/quickstart/cluster.sh roll 2>&1 < /dev/null | sed -n 's/.*If it is, run: //p')"
+      for edit in 's/partitions: 3/partitions: 6/' 's/host: kafka-{id}/&.quickstart.internal/' \
         's/schema-registry:/kafka-ui:/; $a alarms: {email: ops@example.com}'; do
         sed -i "$edit" profiles/quickstart.yaml
         { kafka-cloud-init render quickstart && output/quickstart/cluster.sh roll; } >> said 2>&1 || { cat said >&2; exit 1; }
@@ -333,7 +334,7 @@ import Testing
     let outcome = try #require(LocalAWS.shared).shell(
       """
       kafka-cloud-init() { "$PROGRAM" "$@" &> log; }
-      kafka-cloud-init init orders --brokers 1 --zones us-east-1a --delivery launch-template
+      kafka-cloud-init init orders --no-secure --clients vpc --brokers 1 --zones us-east-1a --delivery launch-template
       sed -i '/^user_data_form/s/text/\(form)/; $a instance: {image: ami-0123456789abcdef0}' profiles/orders.yaml
       export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount())
       kafka-cloud-init render orders
@@ -358,7 +359,7 @@ import Testing
 
   @Test func `prepare creates no hosted zone for a company's domain, but uses one that exists`() throws {
     let setup = """
-      kafka-cloud-init init orders \(Self.zones) --delivery launch-template --host 'kafka-{id}.acme.com'
+      kafka-cloud-init init orders --no-secure --clients vpc \(Self.zones) --delivery launch-template --host 'kafka-{id}.acme.com'
       kafka-cloud-init render orders
       BASH_ENV= output/orders/cluster.sh prepare 2> log
       grep -q 'Create no private hosted zone' log
@@ -375,7 +376,7 @@ import Testing
         aws iam create-policy --policy-name $name --query Policy.Arn --output text > $name \
           --policy-document '{"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "s3:GetObject", "Resource": "*"}]}'
       done
-      kafka-cloud-init init orders --dev --zones us-east-1a --delivery launch-template
+      kafka-cloud-init init orders --dev --clients vpc --zones us-east-1a --delivery launch-template
       kafka-cloud-init render orders --set "instance.policies=[$(< a)]"
       """
     let after = """

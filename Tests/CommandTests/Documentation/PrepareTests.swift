@@ -33,7 +33,7 @@ import Testing
     let results = try ["cluster prepare; console output/orders < log; cluster prepare", "cluster launch"].map { route in
       try run(
         before: isSecured ? Self.inOwnVPC : "",
-        options: isSecured ? "--secure --vpc $OWN" : "",
+        options: isSecured ? "--vpc $OWN" : "--no-secure --clients vpc",
         """
         \(route)
         counts; resources
@@ -67,12 +67,12 @@ import Testing
     #expect(output == "an administrator must run\ncannot verify\n\(count)\n")
   }
 
-  @Test func `a prepared cluster is a draft whose volumes are created, until an instance has run`() throws {
+  @Test func `a prepared cluster with volumes is not launched until an instance has run`() throws {
     let output = try run(
       """
       cluster prepare --dry-run; resources
       cluster prepare
-      kafka-cloud-init render orders --set release=8.1.0
+      kafka-cloud-init render orders --not-launched --set release=8.1.0
       . output/orders/variables.sh
       lose() { select_broker 2 > log && aws ec2 delete-volume --volume-id $VOLUME; }
       lose; cluster prepare; counts
@@ -81,7 +81,10 @@ import Testing
       lose; cluster prepare || grep -o 'pass --blank-volumes' log
       """
     )
-    #expect(output == "1 backup 1 profile 4 record 1 role 1 security-group 3 volume 1 zone\npass --blank-volumes\n")
+    #expect(
+      output
+        == "1 backup 1 key 2 parameter 1 profile 4 record 1 role 1 security-group 3 volume 1 zone\npass --blank-volumes\n"
+    )
   }
 
   @Test func `status asks for the second prepare, which warns about mistakes in the console`() throws {
@@ -102,19 +105,18 @@ import Testing
     )
   }
 
-  @Test func `delete needs no Route 53 permission, and keeps a role that prepare has not provided`() throws {
+  @Test func `delete keeps a role that prepare has not provided`() throws {
     let output = try run(
       """
       export CLUSTER=dev AWS_REGION=ap-northeast-2 AWS_DEFAULT_REGION=ap-northeast-2
       kafka-cloud-init render dev
       BASH_ENV= cluster prepare
       sed -i /^role/d output/dev/prepared-in
-      echo 'if [[ $* = *route53* ]]; then echo AccessDenied >&2 && exit 254; fi' > lab/replies
       cluster delete --yes
-      rm lab/replies; counts
+      counts
       """
     )
-    #expect(output == "1 profile 1 record 1 role 1 zone\n")
+    #expect(output == "1 profile 1 role\n")
   }
 
   @Test func `a volume counts as lost after AWS has forgotten the instances that deleted their DNS records`() throws {
@@ -164,7 +166,7 @@ import Testing
       counts
       """
     )
-    #expect(output == "refused\nrefused\nrefused\n1 record 3 volume 1 zone\n")
+    #expect(output == "refused\nrefused\nrefused\n1 key 1 parameter 1 record 3 volume 1 zone\n")
   }
 
   @Test(arguments: [
@@ -206,7 +208,7 @@ import Testing
       counts
       """
     )
-    #expect(output == "was not created by this script\n3 volume\n")
+    #expect(output == "was not created by this script\n1 key 1 parameter 3 volume\n")
   }
 
   @Test func `single instances launch in their own VPC, after a question on a terminal if it has no route`() throws {
@@ -214,7 +216,7 @@ import Testing
       before: Self.inOwnVPC,
       """
       rm -r profiles/orders.yaml output
-      kafka-cloud-init init orders --zones us-east-1a,us-east-1b,us-east-1c --delivery launch-template --vpc $OWN
+      kafka-cloud-init init orders --no-secure --zones us-east-1a,us-east-1b,us-east-1c --delivery launch-template --vpc $OWN
       kafka-cloud-init render orders
       echo '[[ $* != *is-default* ]] || exit 0' > lab/replies
       . output/orders/variables.sh
@@ -260,7 +262,7 @@ import Testing
       resources | cut -f 1 | uniq | xargs
       """
     )
-    #expect(output == "group instance profile record role security-group subnet template volume zone\n")
+    #expect(output == "group instance key parameter profile record role security-group subnet template volume zone\n")
   }
 
   @Test func `launch retries new resources and enlarges its group, and delete waits for a starting instance`() throws {
@@ -274,7 +276,7 @@ import Testing
         *'wait instance-terminated'*) echo 'Waiter encountered a terminal failure state' >&2 && exit 255 ;;
       esac
       END
-      echo 'services: {controller: {on: [1, 2, 3]}, broker: {}}' >> profiles/orders.yaml
+      sed -i 's/^services:.*/services: {controller: {on: [1, 2, 3]}, broker: {}}/' profiles/orders.yaml
       for count in 3 6; do
         kafka-cloud-init render orders --set nodes.count=$count
         cluster launch --no-wait

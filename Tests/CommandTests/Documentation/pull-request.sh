@@ -26,7 +26,7 @@ launch() {
   git init --quiet --initial-branch main origin
   cd origin
   "$PROGRAM" init orders --zones us-east-1a,us-east-1b,us-east-1c --email ops@orders.internal "$@" &> "$top/log"
-  commit_edit '/^draft:/d'
+  commit_edit ''
   git checkout --quiet -b change
 }
 

@@ -24,11 +24,11 @@ import Testing
   }
 
   @Test(arguments: [
-    ("rm cluster.sh index.html", true, 0), ("rm cluster.sh", false, 1), ("rm README.md", true, 1),
-    ("echo edited > index.html", true, 1),
+    ("rm cluster.sh index.html", 0), ("rm cluster.sh; touch launched-in", 1), ("rm README.md", 1),
+    ("echo edited > index.html", 1),
   ])
-  func `only a draft may lack its script and page`(edit: String, isDraft: Bool, status: Int32) throws {
-    let render = "\"$PROGRAM\" render dev --set draft=\(isDraft)"
+  func `only a cluster without a recorded launch may lack its script and page`(edit: String, status: Int32) throws {
+    let render = "\"$PROGRAM\" render dev"
     #expect(try Scratch().shell("\(render); (cd output/dev; \(edit)); \(render) --check").status == status)
   }
 

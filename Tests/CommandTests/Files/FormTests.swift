@@ -116,7 +116,7 @@ import Testing
     )
   }
 
-  @Test(arguments: [("", "plain"), ("draft: true", "gzip"), ("user_data_form: gzip", "gzip"), (ownFile(4000), "gzip")])
+  @Test(arguments: [("", "plain"), ("user_data_form: gzip", "gzip"), (ownFile(4000), "gzip")])
   func `a running cluster stays text while that fits, unless the profile asks for another form`(
     line: String,
     form: String

@@ -70,10 +70,10 @@ import Testing
     #expect(scratch.exists("output/prod/iam/mine.json") == !command.isEmpty)
   }
 
-  @Test func `a draft's user-data in the previous encoding is deleted`() throws {
-    let scratch = try Scratch(keepsDrafts: true)
+  @Test func `--not-launched deletes the user-data in the previous encoding`() throws {
+    let scratch = try Scratch(isAsShipped: true)
     _ = try scratch.run(["render", "quickstart", "--encoding", "gzip"])
-    _ = try scratch.run(["render", "quickstart", "--encoding", "base64"])
+    _ = try scratch.run(["render", "quickstart", "--encoding", "base64", "--not-launched"])
     #expect(
       try scratch.names("output/quickstart/broker-1")
         == ["docker-compose.yml", "launch-template.json", "user-data.base64", "user-data.yaml"]

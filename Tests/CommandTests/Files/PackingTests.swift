@@ -82,9 +82,9 @@ import Testing
   }
 
   @Test(arguments: [
-    ("--delivery launch-template", "gzip"), ("--delivery launch-template --secure", "bundle"),
-    ("--delivery cloudformation", "gzip"), ("--delivery terraform", "gzip"),
-    ("--delivery terraform --secure", "bundle"), ("--asg --hosted-zone Z0123456789ABCDEFGHIJ", "gzip"),
+    ("--delivery launch-template --no-secure", "gzip"), ("--delivery launch-template", "bundle"),
+    ("--delivery cloudformation --no-secure", "gzip"), ("--delivery terraform --no-secure", "gzip"),
+    ("--delivery terraform", "bundle"), ("--asg --no-secure --hosted-zone Z0123456789ABCDEFGHIJ", "gzip"),
   ])
   func `a new profile keeps its form with a long name, twelve topics and a script`(options: String, form: String) throws
   {
@@ -102,8 +102,9 @@ import Testing
   @Test func `running nodes whose user-data lacked code get the advice about missing fixes`() throws {
     let found = try Scratch().shell(
       """
-      count() { "$PROGRAM" render asg --set draft=false 2>&1 | grep -c 'blank volume can erase.*data-fix-pending'; }
-      count; sed -i /wait_if_blank/d output/asg/brokers/user-data.yaml; count; count
+      count() { "$PROGRAM" render asg 2>&1 | grep -c 'blank volume can erase.*data-fix-pending'; }
+      count; sed -i /wait_if_blank/d output/asg/brokers/user-data.yaml
+      rm output/asg/brokers/launch-template.json; count; count
       """
     )
     #expect(found.output == "0\n1\n0\n")
@@ -116,9 +117,9 @@ import Testing
   ) throws {
     let found = try Scratch().shell(
       """
-      "$PROGRAM" render prod --set draft=false > /dev/null 2>&1
+      "$PROGRAM" render prod > /dev/null 2>&1
       sed -i 's/"program": ".*"/"program": "\(version)"/' output/prod/cluster.json && rm output/prod/*/user-data.*
-      "$PROGRAM" check prod --set draft=false
+      "$PROGRAM" check prod
       """
     )
     #expect(found.status == 0 && found.errors.contains("[data-fix-pending]") == isWarned, "\(found.errors)")
@@ -139,7 +140,7 @@ import Testing
 
   @Test(arguments: ["asg", "dev", "kraft-dev", "kraft-prod", "prod", "quickstart"])
   func `a shipped profile has space for a fix, and is readable`(name: String) throws {
-    for node in try render(name, in: Scratch(keepsDrafts: true)) {
+    for node in try render(name, in: Scratch(isAsShipped: true)) {
       #expect(node.size <= 16_384 - 1_000)
       #expect(node.form == (name == "quickstart" ? "text" : "gzip"))
       #expect((Self.fourCommands + ["KAFKA_ADVERTISED_LISTENERS:"]).allSatisfy(node.readable.contains))

@@ -88,26 +88,27 @@ import Testing
     ("until docker exec broker true; do sleep 1; done", "script-needs-broker"),
     ("echo ${var.team}", "script-is-template"), ("curl -w '%{http_code}' ${url}", ""),
   ])
-  func `a script that endangers the node gets a warning, which repeats no secret`(script: String, id: String) throws {
+  func `a script that endangers the node is reported, without its secret`(script: String, id: String) throws {
     let scratch = try Scratch()
     try scratch.write(Self.base + "scripts: [a.sh]\n", to: "shop.yaml")
     try scratch.write(script, to: "a.sh")
     let outcome = try scratch.run(["render", "shop.yaml"])
     #expect(
-      outcome.errors.matches(of: /warning: .*\[(.*)\]/).map { String($0.1) } == (id.isEmpty ? [] : [id]),
+      outcome.errors.matches(of: /(?:warning|error): .*\[(.*)\]/).map { String($0.1) } == (id.isEmpty ? [] : [id]),
       "\(outcome.errors)"
     )
-    #expect(outcome.status == 0 && !outcome.errors.contains("hunter22") && !outcome.errors.contains("0123456789abcdef"))
+    #expect(outcome.status == (outcome.errors.contains("erases the data volume") ? 1 : 0))
+    #expect(!outcome.errors.contains("hunter22") && !outcome.errors.contains("0123456789abcdef"))
   }
 
   /// The ids of the warnings about a script.
-  private func warnings(about script: String) throws -> [String] {
+  private func problems(in script: String) throws -> [String] {
     let scratch = try Scratch()
     try scratch.write(Self.base + "scripts: [a.sh]\n", to: "shop.yaml")
     try scratch.write(script, to: "a.sh")
     let outcome = try scratch.run(["check", "shop.yaml"])
-    #expect(outcome.status == 0, "\(outcome.errors)")
-    return outcome.errors.matches(of: /warning: .*\[(.*)\]/).map { String($0.1) }
+    #expect(outcome.status == (outcome.errors.contains("erases the data volume") ? 1 : 0), "\(outcome.errors)")
+    return outcome.errors.matches(of: /(?:warning|error): .*\[(.*)\]/).map { String($0.1) }
   }
 
   @Test(arguments: [
@@ -120,7 +121,7 @@ import Testing
     let commands = ["mkfs.xfs -f /dev/sdf", "reboot", "cp a /etc/docker/daemon.json", "systemctl disable docker"]
     let script = commands.map { wrapper.replacing("COMMAND", with: $0) }.joined(separator: "\n")
     #expect(
-      try warnings(about: script).sorted() == [
+      try problems(in: script).sorted() == [
         "broker-cut-off", "docker-settings", "script-reboots", "script-uses-data-volume",
       ]
     )
@@ -134,7 +135,7 @@ import Testing
     "m() { mount $1 /mnt; }\nm /dev/sdf", "cat > /opt/a << E\nmkfs.xfs /dev/sdf\nE\nsh /opt/a",
   ])
   func `the data volume is recognized however it is named`(script: String) throws {
-    #expect(try warnings(about: script) == ["script-uses-data-volume"])
+    #expect(try problems(in: script) == ["script-uses-data-volume"])
   }
 
   @Test(arguments: [
@@ -143,7 +144,7 @@ import Testing
     "CLIENT_SECRET=wJalr/KMDENG", "TOKEN=\(String(repeating: "eyJ0", count: 400))",
   ])
   func `a secret is found whatever its characters and neighbors`(script: String) throws {
-    #expect(try warnings(about: script) == ["secrets-in-user-data"])
+    #expect(try problems(in: script) == ["secrets-in-user-data"])
   }
 
   @Test(arguments: [
@@ -156,12 +157,12 @@ import Testing
     "echo 'api_key: ENC[datadog_api_key]' >> a",
   ])
   func `a harmless line that resembles a mistake gets no warning`(script: String) throws {
-    #expect(try warnings(about: script).isEmpty)
+    #expect(try problems(in: script).isEmpty)
   }
 
   @Test(arguments: ["#Cloud-init hook for our agent", "#Includes the agent", "## Template: node setup", "#include jq"])
   func `a first comment that only resembles a cloud-init header is accepted`(comment: String) throws {
-    #expect(try warnings(about: "\(comment)\ndate\n").isEmpty)
+    #expect(try problems(in: "\(comment)\ndate\n").isEmpty)
   }
 
   @Test func `a warning names the line, in a script, in a file that a command runs, and in a command`() throws {

@@ -40,13 +40,14 @@ import Testing
   }
 
   /// Starts from what a clone would have: the files that Git tracks or would track.
-  @Test func `the committed output passes render --check; run make render`() throws {
-    let outcome = try Scratch(keepsDrafts: true).shell(
+  @Test func `the committed output passes render --check; run make render NOT_LAUNCHED=1`() throws {
+    let outcome = try Scratch(isAsShipped: true).shell(
       """
       set -eo pipefail
       git -C '\(Scratch.checkout.path)' ls-files --cached --others --exclude-standard output |
         tar --create --directory '\(Scratch.checkout.path)' --files-from - | tar --extract
       "$PROGRAM" render \(try Self.profiles().joined(separator: " ")) --check
+      "$PROGRAM" render \(try Self.profiles().joined(separator: " ")) --check --not-launched
       """
     )
     #expect(outcome.status == 0, "\(outcome.output.prefix(2000))\(outcome.errors)")

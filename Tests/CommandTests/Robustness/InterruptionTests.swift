@@ -6,17 +6,16 @@ import Testing
 @Suite(.waiting) struct InterruptionTests {
   /// The user's own files in the output directory.
   private static let foreign = ["terraform/backend.tf": Data("own".utf8), "notes.txt": Data("notes".utf8)]
-  private static let original = "render two/two.yaml --encoding gzip"
+  private static let original = "render two/two.yaml --encoding gzip --not-launched"
   /// Two brokers give several kinds of directory and keep it fast, since every system call needs its own run.
   private static let two =
-    "extends: ../shipped/prod.yaml\ndraft: true\nnodes: {count: 2}\nservices: [zookeeper, broker]\n"
+    "extends: ../shipped/prod.yaml\nnodes: {count: 2}\nservices: [zookeeper, broker]\n"
   /// A valid change that removes files and adds a directory.
   ///
-  /// Only a draft loses a user-data file.
-  private static let change = "render zone/zone.yaml"
+  /// Only `--not-launched` loses a user-data file.
+  private static let change = "render zone/zone.yaml --not-launched"
   private static let zone = """
     extends: ../two/two.yaml
-    draft: true
     route53: {zone_id: Z0123456789ABCDEFGHIJ}
 
     """

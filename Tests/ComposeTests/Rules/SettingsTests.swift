@@ -1,3 +1,4 @@
+import Foundation
 import Diagnostics
 import TestSupport
 import Testing
@@ -116,18 +117,33 @@ import Testing
   }
 
   @Test(arguments: [
-    ("7.6.12", "log.retention.hours: 720", true), ("6.0.0", "log.retention.minutes: 600", true),
-    ("7.7.2", "log.roll.hours: 24", true), ("7.6.12", "log.retention.hours: 168", false),
-    ("7.6.12", "log.retention.ms: 2592000000", false), ("7.7.3", "log.retention.hours: 720", false),
-    ("5.5.0", "log.retention.hours: 720", false),
+    ("7.6.12", "log.retention.hours: 720", "RETENTION_MS 2592000000"),
+    ("6.0.0", "log.retention.minutes: 600", "RETENTION_MS 36000000"),
+    ("7.6.12", "log.retention.hours: -1", "RETENTION_MS -1"),
+    ("7.7.2", "log.roll.hours: 24", "ROLL_MS 86400000"),
+    ("7.6.12", "log.retention.ms: 5000, log.retention.hours: 1", "RETENTION_MS 5000"),
+    ("7.7.3", "log.retention.hours: 720", ""), ("5.5.0", "log.retention.hours: 720", ""),
   ])
-  func `a time in hours gets a warning in the releases that can forget it`(
+  func `a time in hours is repeated in milliseconds in the releases that can forget it`(
     release: String,
     property: String,
-    isWarned: Bool
+    expected: String
   ) throws {
-    let cluster = try cluster(profile(nodes: 3, release: release, "broker: {\(property)}"))
-    #expect(edit(cluster, node: 0, upstream: nil).diagnostics.map(\.id) == (isWarned ? ["retention-hours-reset"] : []))
+    let outcome = try Scratch().run(
+      ["compose", "-"],
+      input: Data(profile(nodes: 1, release: release, "broker: {\(property)}").utf8)
+    )
+    let found = outcome.output.matches(of: /KAFKA_LOG_(R\w+_MS): (.*)/).map { "\($0.1) \($0.2)" }
+    #expect(outcome.status == 0 && found.joined() == expected)
+  }
+
+  @Test(arguments: [("6.2.0", 3, 2), ("6.2.0", 1, 0), ("7.0.0", 3, 0)])
+  func `REST Proxy and ksqlDB get acks=all where that is not their default`(release: String, nodes: Int, count: Int)
+    throws
+  {
+    let text = profile(nodes: nodes, release: release, "services: [zookeeper, broker, rest-proxy, ksqldb-server]")
+    let outcome = try Scratch().run(["compose", "-", "--node", "1"], input: Data(text.utf8))
+    #expect(outcome.status == 0 && outcome.output.ranges(of: "_ACKS: all").count == count)
   }
 
   @Test(arguments: [

@@ -79,7 +79,7 @@ struct ConfluentFileTests {
   @Test func `the README's commands download and edit the file of kraft-prod's release`() throws {
     let readme = try String(contentsOf: Scratch.checkout.appending(path: "README.md"), encoding: .utf8)
     let commands = try #require(readme.firstMatch(of: /name=upstream\n([^`]*)/)).1
-    let (release, scratch) = (try #require(Release.named("8.3.0")), try Scratch(keepsDrafts: true))
+    let (release, scratch) = (try #require(Release.named("8.3.0")), try Scratch(isAsShipped: true))
     let outcome = try scratch.shell(
       """
       set -e

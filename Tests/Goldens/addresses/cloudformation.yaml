@@ -68,9 +68,9 @@ Resources:
       GroupDescription: Nodes of the Kafka cluster addresses
       VpcId: {Ref: Vpc}
       SecurityGroupIngress:
-      - {IpProtocol: tcp, FromPort: 29092, ToPort: 29092, CidrIp: 10.0.0.0/16, Description: 'Kafka, listener PLAINTEXT'}
-      - {IpProtocol: tcp, FromPort: 9092, ToPort: 9092, CidrIp: 10.0.0.0/16, Description: 'Kafka, listener PLAINTEXT_HOST'}
-      - {IpProtocol: tcp, FromPort: 22, ToPort: 22, CidrIp: 10.9.0.0/24, Description: SSH}
+      - {IpProtocol: tcp, FromPort: 29092, ToPort: 29092, Description: 'Kafka, listener PLAINTEXT', CidrIp: 10.0.0.0/16}
+      - {IpProtocol: tcp, FromPort: 9092, ToPort: 9092, Description: 'Kafka, listener PLAINTEXT_HOST', CidrIp: 10.0.0.0/16}
+      - {IpProtocol: tcp, FromPort: 22, ToPort: 22, Description: SSH, CidrIp: 10.9.0.0/24}
       SecurityGroupEgress: [{IpProtocol: '-1', CidrIp: 0.0.0.0/0, Description: 'Packages, images, git and other networks'}]
       Tags: [{Key: Name, Value: kafka-addresses}, {Key: kafka-cluster, Value: addresses}]
   NodesPort29092:

@@ -790,11 +790,6 @@ step_metadata() {
   write_env "$lines"
 }
 
-# kafka-cloud-init 0.1 called this step `identity`.
-step_identity() {
-  step_metadata
-}
-
 # Points the broker's host name at this instance in Route 53.
 step_route53() {
   local address marker=/etc/kafka-node/route53
@@ -859,7 +854,8 @@ record_volume_id() {
   fi
 }
 
-# Kafka can't create its lock file in an immutable directory. This also runs before Docker restarts a previous volume's broker.
+# Holds back a blank volume or a copy: Kafka can't create its lock file in an immutable directory. This also runs before Docker
+# restarts a previous volume's broker.
 lock_if_blank() {
   if ! has_own_data; then
     step_directories
@@ -930,11 +926,12 @@ ask_peers() {
 
 NO_LEADER='Leader: (-1|none)'
 
-# Fails if this broker could become the leader of a partition that has a replica on a broker that is not lost.
+# Fails if this broker could become the leader of a partition that has a replica on another broker. Lost ones don't count, but
+# only after an election: if its query has failed, this broker may still be the last in-sync replica.
 check_partitions() {
   local has_this="[0-9,]*\b$BROKER_ID\b"
   partitions=$(ask_peers topics --describe) || return
-  others=$(list_other_replicas "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" "${LOST-}")
+  others=$(list_other_replicas "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" "${GIVEN_UP-}")
   # The runner and an operator can check at the same time. If one has started the broker, it is rightly in the ISR.
   [ -z "$others" ] || has_own_data
 }
@@ -993,6 +990,7 @@ step_elect-leaders() {
     down=$(list_awaited)
     [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
     ask_peers elect_unclean
+    export GIVEN_UP=$LOST
   fi
   # Take over from the runner, which could otherwise start the broker at the same time. It continues with `verify`.
   STEPS=${STEPS%verify*} boot_once
@@ -1003,10 +1001,10 @@ elect_unclean() (
   local alter='run_tool kafka-configs --entity-type brokers --entity-default --alter'
   # A running broker ignores the deletion (KAFKA-9625), and setting it to false would drop the topics' own settings (KAFKA-9254).
   # No trap runs after SIGKILL or a power loss, so warn first.
-  log "unclean elections stay on until you restart each broker. If this command fails or is interrupted, run it again," \
-    "so that it deletes the cluster-wide setting."
+  log "unclean elections stay on until each broker restarts, as with cluster.sh roll. If this command fails or is interrupted," \
+    "run it again, so that it deletes the cluster-wide setting."
   # shellcheck disable=SC2064  # the variable is gone when the trap runs
-  trap "$alter --delete-config unclean.leader.election.enable" EXIT
+  trap "$alter --delete-config unclean.leader.election.enable; date +%s > $MOUNT/.elected" EXIT
   $alter --add-config unclean.leader.election.enable=true
   sleep 5
 )
@@ -1128,11 +1126,6 @@ call_hook() {
     --instance-id "$(instance_metadata instance-id)"
 }
 
-# kafka-cloud-init 0.1 called this step `in-service`.
-step_in-service() {
-  step_lifecycle-hook
-}
-
 # Registers the cluster with Kafka Manager.
 step_kafka-manager() {
   # A restart can remove the service, but not this step.
@@ -1143,7 +1136,7 @@ step_kafka-manager() {
     curl -sSfm 20 -x '' -K - localhost:9000/clusters \
       --data-urlencode "zkHosts=$(docker exec kafka-manager printenv ZK_HOSTS)" \
       -d "name=$CLUSTER&kafkaVersion=2.2.0&securityProtocol=${SECURITY_PROTOCOL-PLAINTEXT}&pollConsumers=true" |
-    grep -oE 'Done!|already exists'
+    grep -oE 'Done!|already exists' || fail "Kafka Manager did not register the cluster. Run: sudo docker logs kafka-manager"
 }
 
 # Installs each of the profile's packages that cloud-init could not. It tries only once, and one unavailable package can

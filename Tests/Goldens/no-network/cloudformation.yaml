@@ -31,9 +31,8 @@ Parameters:
     Description: VPC of the subnets
   Clients:
     Type: String
-    Description: CIDR block that clients connect from; the default is that of a default VPC
-    Default: 172.31.0.0/16
-    AllowedPattern: '[0-9.]+/[0-9]+'
+    AllowedPattern: ([0-9.]+/[0-9]+)?
+    Description: CIDR block that can read and delete everything, or empty for none. Keep this value in later updates
   Clients2: {Type: String, Default: '', Description: Second client CIDR block}
   Clients3: {Type: String, Default: '', Description: Further block; needs Clients2}
   Clients4: {Type: String, Default: '', Description: Further block; needs Clients2}
@@ -54,6 +53,7 @@ Parameters:
     Description: Pins the AMI of new instances, for example to the output ImageId
 Conditions:
   MakesBroker1Volume: {'Fn::Equals': [{Ref: Broker1VolumeId}, '']}
+  HasClients: {'Fn::Not': [{'Fn::Equals': [{Ref: Clients}, '']}]}
   HasClients2: {'Fn::Not': [{'Fn::Equals': [{Ref: Clients2}, '']}]}
   HasClients3: {'Fn::Not': [{'Fn::Equals': [{Ref: Clients3}, '']}]}
   HasClients4: {'Fn::Not': [{'Fn::Equals': [{Ref: Clients4}, '']}]}
@@ -66,9 +66,12 @@ Resources:
       GroupDescription: Nodes of the Kafka cluster no-network
       VpcId: {Ref: Vpc}
       SecurityGroupIngress:
-      - {IpProtocol: tcp, FromPort: 29092, ToPort: 29092, CidrIp: {Ref: Clients}, Description: 'Kafka, listener PLAINTEXT'}
-      - {IpProtocol: tcp, FromPort: 8081, ToPort: 8081, CidrIp: {Ref: Clients}, Description: schema-registry}
-      - {IpProtocol: tcp, FromPort: 8082, ToPort: 8082, CidrIp: {Ref: Clients}, Description: rest-proxy}
+        Fn::If:
+        - HasClients
+        - - {IpProtocol: tcp, FromPort: 29092, ToPort: 29092, Description: 'Kafka, listener PLAINTEXT', CidrIp: {Ref: Clients}}
+          - {IpProtocol: tcp, FromPort: 8081, ToPort: 8081, Description: schema-registry, CidrIp: {Ref: Clients}}
+          - {IpProtocol: tcp, FromPort: 8082, ToPort: 8082, Description: rest-proxy, CidrIp: {Ref: Clients}}
+        - []
       SecurityGroupEgress: [{IpProtocol: '-1', CidrIp: 0.0.0.0/0, Description: 'Packages, images, git and other networks'}]
       Tags: [{Key: Name, Value: kafka-no-network}, {Key: kafka-cluster, Value: no-network}]
   MoreClients:

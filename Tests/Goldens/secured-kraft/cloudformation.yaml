@@ -77,12 +77,12 @@ Resources:
       GroupDescription: Nodes of the Kafka cluster secured-kraft
       VpcId: {Ref: Vpc}
       SecurityGroupIngress:
-      - {IpProtocol: tcp, FromPort: 9094, ToPort: 9094, CidrIp: {Ref: Clients}, Description: 'Kafka, listener CLIENT'}
+      - {IpProtocol: tcp, FromPort: 9094, ToPort: 9094, Description: 'Kafka, listener CLIENT', CidrIp: {Ref: Clients}}
       - IpProtocol: tcp
         FromPort: 8085
         ToPort: 8085
-        CidrIp: {Ref: Clients}
         Description: schema-registry, by TLS with a certificate
+        CidrIp: {Ref: Clients}
       SecurityGroupEgress: [{IpProtocol: '-1', CidrIp: 0.0.0.0/0, Description: 'Packages, images, git and other networks'}]
       Tags: [{Key: Name, Value: kafka-secured-kraft}, {Key: kafka-cluster, Value: secured-kraft}]
   MoreClients:

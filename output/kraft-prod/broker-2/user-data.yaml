@@ -770,7 +770,7 @@ write_files:
     check_partitions() {
       local has_this="[0-9,]*\b$BROKER_ID\b"
       partitions=$(ask_peers topics --describe) || return
-      others=$(list_other_replicas "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" "${LOST-}")
+      others=$(list_other_replicas "/Replicas: $has_this/!d; /$NO_LEADER|Isr: $has_this/p" "${GIVEN_UP-}")
       [ -z "$others" ] || has_own_data
     }
     list_other_replicas() {
@@ -816,8 +816,7 @@ write_files:
         down=$(list_awaited)
         [ -z "$down" ] || fail "broker $down may have more records. Start it. If it is lost, add its id to this command."
         ask_peers elect_unclean
-      elif is_peer_listening; then
-        fail "another broker is up, but did not respond. Run this command again."
+        export GIVEN_UP=$LOST
       fi
       STEPS=${STEPS%verify*} boot_once
     }

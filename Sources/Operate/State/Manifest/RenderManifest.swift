@@ -22,7 +22,9 @@ package struct RenderManifest: Sendable {
   package static let formKey: String = "user_data_form"
   /// The key that is present if the cluster was once rendered without the repair of time indexes.
   package static let predatesIndexRepairKey: String = "predates_index_repair"
-  /// The key of `Cluster.inheritsVPCAccess`. Where it is absent, the VPC was admitted unless the profile named clients.
+  /// The key of `Cluster.inheritsVPCAccess`.
+  ///
+  /// Where it is absent, the VPC was admitted unless the profile named clients.
   package static let vpcAccessKey: String = "inherits_vpc_access"
 
   /// The cluster-wide settings.

@@ -58,6 +58,8 @@ services:
       AUTH_TYPE: LOGIN_FORM
       SPRING_SECURITY_USER_NAME: admin
       SPRING_SECURITY_USER_PASSWORD: ${KAFKA_UI_PASSWORD}
+      KAFKA_CLUSTERS_0_METRICS_PROMETHEUSEXPOSE: 'false'
+      MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE: health
       JAVA_OPTS: -Xmx256m -XX:+ExitOnOutOfMemoryError
     ports: ['8080:8080']
     restart: unless-stopped

@@ -59,6 +59,7 @@ services:
       KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
       KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
       KAFKA_REST_ID: rest-proxy-1
+      KAFKA_REST_PRODUCER_ACKS: all
       KAFKAREST_HEAP_OPTS: -Xmx256m -XX:+ExitOnOutOfMemoryError
     ports: ['8082:8082']
     restart: unless-stopped
@@ -72,6 +73,7 @@ services:
       KSQL_KSQL_SCHEMA_REGISTRY_URL: http://schema-registry:8081
       KSQL_KSQL_INTERNAL_TOPIC_REPLICAS: 3
       KSQL_KSQL_STREAMS_REPLICATION_FACTOR: 3
+      KSQL_KSQL_STREAMS_ACKS: all
       KSQL_HEAP_OPTS: -Xmx1024m -XX:+ExitOnOutOfMemoryError
     ports: ['8088:8088']
     restart: unless-stopped
