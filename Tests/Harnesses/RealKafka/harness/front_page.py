@@ -46,6 +46,6 @@ def remove_user(lab: Lab, user: ConnectedWorkstation) -> None:
         expect_match(user.shell(f"{SCRIPT} roll --yes"), "^All brokers are up to date", "the roll")
         security.refuse("orders", "the removed user", shop, "SaslAuthenticationException")
         client.write("orders", 1)
-        expect(set(re.findall(r"principal=User:(\w+)", tool("kafka-acls --list"))), {"client", "report", "manual"}, "the users with ACLs")
+        expect(set(re.findall(r"principal=User:(\w+),", tool("kafka-acls --list"))), {"client", "report", "manual"}, "the users with ACLs")
         expect(set(re.findall(r"user-principal '(\w+)'", tool("kafka-configs --describe --entity-type users"))), {"client", "report", "manual"}, "the users")
         expect("REVOKE" in user.shell(f"{SCRIPT} roll --dry-run"), False, "whether the next roll revokes")
