@@ -147,7 +147,7 @@ let package = Package(
       exclude: [
         "Documentation/inspect-launch.sh", "Documentation/launch.sh", "Documentation/pull-request.sh",
         "Documentation/stand-ins.sh",
-        "Documentation/sections-e904804.txt", "Documentation/steps-03a110c.txt", "Documentation/steps-be3485d.txt",
+        "Documentation/steps-03a110c.txt", "Documentation/steps-be3485d.txt",
         "Files/node_files.py",
         "Documentation/node_settings.py",
       ]

@@ -130,8 +130,9 @@ struct PackedUserData {
         .userDataTooLarge,
         "the user-data of node \(node) is \(userData.gzip?.count ?? 0) bytes even as gzip; EC2's limit is \(UserData.limit)",
         at: cluster.location,
-        help:
-          "shorten `cloud_config` or the files of your own services, or download large files in `cloud_config.runcmd`",
+        help: (cluster.nodeGroups[0].nodes.count > 30
+          ? "use fewer brokers, because their shared user-data has the compose file of each. Or " : "")
+          + "shorten `cloud_config` or the files of your own services, or download large files in `cloud_config.runcmd`",
         notes: largest.map { Diagnostic.Note("\($0.size) bytes before gzip: \($0.name)", at: nil) }
       )
     }

@@ -31,7 +31,7 @@ import Testing
   }
 
   @Test func `every published patch is known, newest first`() {
-    #expect(Release.all.count == 252)
+    #expect(Release.all.count == 265)
     #expect(Release.all.map(\.number) == Release.all.map(\.number).sorted(by: >))
     #expect(Release.all.first?.version == "8.4.1" && Release.all.last?.version == "5.3.1")
   }
@@ -79,7 +79,7 @@ import Testing
     #expect(release.owner.uid == (release.number.major < 6 ? 0 : 1000))
   }
 
-  @Test(arguments: [("8.3.4", "8.3.0"), ("7.6.13", "7.6.12"), ("5.3.9", "5.3.8"), ("7.9.30", "7.9.8")])
+  @Test(arguments: [("8.3.4", "8.3.0"), ("7.6.16", "7.6.12"), ("5.3.9", "5.3.8"), ("7.9.30", "7.9.8")])
   func `a newer patch release inherits its line's facts and the latest known checkout`(
     _ version: String,
     _ last: String

@@ -37,7 +37,7 @@ import Testing
     )
   }
 
-  @Test(arguments: ["10.200.0.0/16", "172.31.255.0/24", "192.168.0.0/20", "100.64.0.0/12", "198.19.0.0/24"])
+  @Test(arguments: ["10.200.0.0/16", "172.30.255.0/24", "192.168.0.0/20", "100.64.0.0/12", "198.19.0.0/24"])
   func `the profile can set the range`(_ range: String) throws {
     #expect(try chosen("network: {containers: \(range)}") == range)
   }

@@ -41,10 +41,10 @@ import YAML
   }
 
   @Test(arguments: ["8.3.4", "7.9.12", "8.5.0"])
-  func `a patch release newer than the program is accepted with one warning`(_ release: String) {
+  func `a patch release newer than the program is a note, and a newer line a warning`(_ release: String) {
     expect(
       "cluster: a\nrelease: «\(release)»\nnodes: {count: 1, host: a.example}\n",
-      gives: .warning("unknown-release")
+      gives: release == "8.5.0" ? .warning("unknown-release") : .note("unknown-release")
     )
   }
 

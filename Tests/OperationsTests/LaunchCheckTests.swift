@@ -232,4 +232,26 @@ import Testing
     )
     #expect(output == "launched\nClients=10.78.0.0/16\nClients2=10.79.0.0/16\nClients3=100.64.0.0/16\nImageId=ami-\n")
   }
+
+  @Test func `a range of Docker's that overlaps the VPC blocks the launch`() throws {
+    let output = try run(
+      "check-range",
+      """
+      \(Self.withDNS)
+      printf '%s\\n' 'services: {broker: {image: "confluentinc/cp-kafka:8.3.0"}}' \\
+        'networks: {default: {ipam: {config: [{subnet: 10.0.0.0/8}]}}}' > stack.yml
+      { launch --set network.containers=10.78.9.0/24; launch --upstream stack.yml; launch --set network.containers=10.79.0.0/24; } | cut -d , -f 1
+      """
+    )
+    #expect(
+      output == """
+        error: Docker's range 10.78.9.0/24 overlaps 10.78.0.0/16 of VPC
+        Nothing was launched
+        error: Docker's range 10.0.0.0/8 overlaps 10.78.0.0/16 of VPC
+        Nothing was launched
+        launched
+
+        """
+    )
+  }
 }

@@ -154,7 +154,7 @@ import YAML
   }
 
   @Test func `setting a key inside a list is rejected`() throws {
-    try expect("«services.connect.heap=1g»", to: "{services: [zookeeper, broker]}", gives: .error("bad-override"))
+    try expect("«services.broker.heap=1g»", to: "{services: [broker]}", gives: .error("bad-override"))
   }
 
   @Test func `setting a key inside a scalar is rejected`() throws {

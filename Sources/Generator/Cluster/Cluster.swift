@@ -65,6 +65,7 @@ package struct Cluster: Sendable {
 
   /// The git repository, ref and directory that the nodes check out.
   package let checkout: Release.Checkout
+  package let hasCheckout: Bool
   /// The pinned commit, if any.
   package let commit: String?
   /// Extra packages from `cloud_config`.

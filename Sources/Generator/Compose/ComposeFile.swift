@@ -63,6 +63,10 @@ package enum ComposeFile {
       if let image { service["image"] = .string(image) }
       dependOnAddedServices(&service, entry.key, own, services)
       let removedVariables = dropReferences(to: dropped, in: &service)
+      let removals: [LocalSettings.Removal] =
+        upstream == nil
+        ? []
+        : LocalSettings(node: node, cluster: cluster, services: known).remove(from: &service, isBuiltIn: placed != nil)
       let beforeSettings = service
       bindPortsToLocalhost(of: &service)
       let edit = placed.map { ServiceEdit($0, on: node, in: cluster, beside: hosts) }
@@ -87,6 +91,7 @@ package enum ComposeFile {
         absentServices: dropped,
         edit: edit,
         removedCommands: removedCommands,
+        removedSettings: removals,
         replacementImage: image,
         variablesOfAbsentServices: removedVariables,
         beforeSettings: beforeSettings,
@@ -109,6 +114,7 @@ package enum ComposeFile {
     file["name"] = nil
     file["services"] = YAMLNode(.mapping(edited))
     dropUnusedVolumes(in: &file, services: edited)
+    if upstream != nil { LocalSettings.editNetworks(in: &file, of: cluster, into: &diagnostics) }
     let context = EditedFile(
       cluster: cluster,
       node: node,
@@ -130,9 +136,9 @@ package enum ComposeFile {
     _ own: IndexedMapping,
     _ services: Mapping
   ) {
-    guard service["depends_on"] == nil, let order = own[name]?.mapping?["depends_on"] else { return }
+    guard let order = own[name]?.mapping?["depends_on"] else { return }
     let isAdded = order.sequence?.contains { $0.scalar.map { services[$0.text] == nil } ?? false } ?? false
-    if isAdded { service["depends_on"] = order }
+    if isAdded { service.addDependencies(order) }
   }
 
   /// Adds the command and variables from the built-in compose file, wherever the user's service doesn't set them.

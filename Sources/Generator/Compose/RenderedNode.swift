@@ -22,6 +22,8 @@ package final class RenderedNode: Sendable {
   package let servicesScaledToZero: [String]
   /// The number of networks that Docker creates on the node.
   package let networkCount: Int
+  /// The IPv4 CIDR blocks that the compose file gives its networks.
+  package let subnets: [String]
   /// The images that the node pulls.
   package let images: [String]
   /// Whether the compose file may refer to files in the git checkout.
@@ -48,9 +50,12 @@ package final class RenderedNode: Sendable {
     }.map(\.key)
     brokerServices = services.filter { Service.named($0)?.isCoreService == true }
     hasOtherServices = services.count > brokerServices.count
-    needsCheckout = composeFile.namesRelativeFile
+    needsCheckout = cluster.hasCheckout && composeFile.namesRelativeFile
     readsCheckout = needsCheckout && composeFile.namesRelativeHostPath
     networkCount = ComposeFile.createdNetworks(in: composeFile.mapping ?? Mapping()).count
+    subnets = ComposeFile.subnets(in: composeFile.mapping ?? Mapping()).map(\.block).filter {
+      !$0.bytewise.contains(":")
+    }
     images = entries.compactMap {
       $0.value.mapping?["image"]?.scalar?.text
     }

@@ -23,7 +23,7 @@ struct MarkdownLine {
   static func cells(of row: Substring) -> [Substring] {
     row.bytewise.replacing("| |", with: "|  |").bytewise.split(separator: " | ", omittingEmptySubsequences: false).map {
       cell in
-      cell.bytewise.hasSuffix(" |") ? Substring(cell.utf8.dropLast(2)) : cell
+      Substring(cell.utf8.dropLast(cell.bytewise.hasSuffix(" |") ? 2 : 0)).bytewise.replacing("\\|", with: "|")[...]
     }
   }
 

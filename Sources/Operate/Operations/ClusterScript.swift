@@ -18,8 +18,15 @@ package enum ClusterScript {
     acceptedHashes: [AcceptedHash], predecessors: [String], earlierHashes: [String], mayBePasted: Bool
   )
 
-  /// The contents of `cluster.sh`, as version `program` of this program writes it.
-  package static func bytes(of cluster: Cluster, stage: Stage?, history: History, userDataFile: String, program: String)
+  /// The contents of `cluster.sh`, as version `program` of this program writes it; `subnets` are those of the compose files.
+  package static func bytes(
+    of cluster: Cluster,
+    subnets: [String],
+    stage: Stage?,
+    history: History,
+    userDataFile: String,
+    program: String
+  )
     -> [UInt8]
   {
     let parts: [CommandFile] = parts(of: cluster, stage: stage)
@@ -28,6 +35,7 @@ package enum ClusterScript {
       settings(of: cluster) + settings(of: stage)
       + (parts.contains(.topicChanges) ? topicSettings(of: cluster.release) : []) + [
         ("USER_DATA_FILE", userDataFile), flag("PASTED", history.mayBePasted), ("ACCEPTED_HASHES", hashes),
+        ("DOCKER_RANGES", (cluster.dockerRanges + subnets).joined(separator: " ")),
         ("DEPLOYS_OVER", history.predecessors.joined(separator: "\n")),
         ("EARLIER_USER_DATA", history.earlierHashes.joined(separator: " ")),
       ]

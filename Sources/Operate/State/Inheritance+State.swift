@@ -17,6 +17,9 @@ extension Inheritance {
     } else if clients.isEmpty, deployment.securityGroups?.isEmpty != false {
       vpcAccess = node.isFullySecured ? .ports(deployment.nodes.flatMap(\.publishedPorts)) : .allPorts
     }
+    dockerBridge = deployment.nodeCode?.bytewise.split(separator: #""bip": ""#).dropFirst().first.map {
+      String($0.prefix(before: "\""))
+    }
     retentions[""] = node.variable("KAFKA_LOG_RETENTION_MS")?.text
     for topic: Topic in deployment.topics { retentions[topic.name.value] = topic["retention.ms"]?.value }
     for node: NodeSnapshot in deployment.nodes where node.running.contains(where: \.usesInstanceRole) {

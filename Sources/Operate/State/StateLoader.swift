@@ -144,6 +144,16 @@ package struct StateLoader {
     var generatedFiles = GeneratedFileSet(stored, names: names, isLegacyOutput: isLegacyOutput)
     generatedFiles.isComplete = stored != nil || !has(RenderManifest.path)
     guard let tree, !isLegacyOutput else {
+      if !isLegacyOutput, !damage.hasErrors, hasNodes, LegacyOutputReader.hasLaterFiles(names) {
+        generatedFiles.isComplete = false
+        damage.error(
+          .unreadableEarlierOutput,
+          "\(directory)/\(RenderManifest.path) is missing, so changes to the running cluster can't be checked",
+          at: nil,
+          help:
+            "\(DamagedFile.restoring("\(directory)/\(RenderManifest.path)")). If no copy exists, see \"The output directory is lost\" in docs/recover.md"
+        )
+      }
       if damage.hasErrors || !hasNodes { return (nil, generatedFiles) }
       let manifest = LegacyOutputReader.manifest(
         names: names,

@@ -155,6 +155,7 @@ extension Rendering {
     )
     return ClusterScript.bytes(
       of: cluster,
+      subnets: nodeGroups[0].nodes[0].subnets,
       stage: rollout.order.stage,
       history: history,
       userDataFile: nodeGroups[0].encoding.fileName,

@@ -31,6 +31,7 @@ extension Rendering {
     facts[RenderManifest.upgradeOriginKey] = rollout.order.route?.originToRecord.map(YAMLNode.string)
     if carryover.mayBeLaunchedManually { facts[RenderManifest.launchedManuallyKey] = true }
     if rollout.predatesIndexRepair { facts[RenderManifest.predatesIndexRepairKey] = true }
+    if !cluster.hasCheckout { facts[RenderManifest.checkoutKey] = false }
     for (key, value) in lineage.entries { facts[key] = value }
     facts[RenderManifest.formKey] = .string(packing.form.rawValue)
     facts["region"] = cluster.region.map(YAMLNode.string)

@@ -54,6 +54,9 @@ extension String {
     return longest == 0 ? "`\(line)`" : "\(fence) \(line) \(fence)"
   }
 
+  /// The Markdown as the content of a table's cell, where `|` must be escaped even in a code span (GitHub Flavored Markdown, 4.10).
+  package var markdownCell: String { bytewise.replacing("|", with: "\\|") }
+
   /// The string as a JSON string literal, including the quotes (RFC 8259, section 7).
   package var jsonQuoted: String {
     var bytes: [UInt8] = []

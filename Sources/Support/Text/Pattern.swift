@@ -32,3 +32,8 @@
     return String(decoding: bytes, as: UTF8.self)
   }
 }
+
+/// Whether a shell's wildcard pattern, such as `*.log`, matches a file name.
+package func glob(_ pattern: Substring, matches name: Substring) -> Bool {
+  unsafe fnmatch(String(pattern), String(name), 0) == 0
+}

@@ -102,7 +102,6 @@ enum InitCommand {
     if questions.isUnanswered { return .failure(.unanswered) }
     guard var profile = answered else { return .failure(.invalidOptions(questions.diagnostics)) }
     if !profile.isForDevelopment { profile.defaultServices = services(of: profile) }
-    profile.userDataForm = form(of: profile)
     return .success((profile, destination))
   }
 
@@ -129,28 +128,31 @@ enum InitCommand {
     }
   }
 
-  private static func write(_ profile: NewProfile, to destination: Destination, hasHost: Bool, color: ColorChoice)
+  private static func write(_ request: NewProfile, to destination: Destination, hasHost: Bool, color: ColorChoice)
     throws(FileError)
     -> ExitStatus
   {
-    let (path, bytes) = (destination.path, profile.yamlBytes)
-    var found = DiagnosticCollector()
-    let clusters = Pipeline(profiles: [Pipeline.Document(Source(name: path, bytes: bytes))]).clusters(into: &found)
-    guard let cluster = clusters.first, !found.hasErrors else {
+    var (profile, trial, found): (NewProfile, DiagnosticCollector, DiagnosticCollector) = (request, .init(), .init())
+    let path: String = destination.path
+    profile.userDataForm = pipeline(of: profile, at: path).renderings(by: Version.number, into: &trial)?.first.map(form)
+    let bytes: [UInt8] = profile.yamlBytes
+    guard !trial.hasErrors, let cluster: Cluster = pipeline(of: profile, at: path).clusters(into: &found).first else {
       // The errors come last, so that they stay on the screen.
       writeErrors("\(path) was not written. It would have contained:\n\n\(String(decoding: bytes, as: UTF8.self))\n")
-      report(found.all.filter { $0.severity == .error }, color: color)
+      report((trial.all + found.all).filter { $0.severity == .error }, color: color)
       return .failure
     }
     cluster.suggestAlarms(into: &found)
     cluster.reportPlaceholderEmail(into: &found)
     if profile.zones.isEmpty && profile.brokers > 1 && profile.addresses.isEmpty {
+      // A group needs three zones for three brokers.
+      let region: String = configuredRegion == Region.regionWithTwoZones ? "us-west-2" : configuredRegion ?? "us-east-1"
       found.note(
         .usage,
         "without `--zones`, all brokers may run in one Availability Zone, and nothing replaces a failed one",
         at: nil,
         help:
-          "for production, delete \(path), and repeat the command with `--asg --zones \(Region.exampleZones(in: configuredRegion ?? "us-east-1"))`"
+          "for production, delete \(path), and repeat the command with `--asg --zones \(Region.exampleZones(in: region))`"
       )
     }
     if let zone: String = profile.hostedZone, !hasHost {
@@ -181,16 +183,10 @@ enum InitCommand {
       + laterCommands.map { "  then: ./output/\(cluster.name)/cluster.sh \($0)\n" }.joined()
   }
 
-  /// The first form that leaves a new profile space for fixes; nil if the profile has errors.
-  private static func form(of profile: NewProfile) -> UserDataForm? {
-    guard let rendering: Rendering = rendering(of: profile) else { return nil }
+  /// The first form that leaves a new profile space for fixes.
+  private static func form(of rendering: Rendering) -> UserDataForm {
     // A dense packing is the reserve of a running cluster.
-    return rendering.packing.isDense || rendering.freeSpace < UserData.reserve ? .bundle : rendering.packing.form
-  }
-
-  private static func rendering(of profile: NewProfile) -> Rendering? {
-    var ignored = DiagnosticCollector()
-    return pipeline(of: profile).renderings(by: Version.number, into: &ignored)?.first
+    rendering.packing.isDense || rendering.freeSpace < UserData.reserve ? .bundle : rendering.packing.form
   }
 
   private static func services(of profile: NewProfile) -> [String] {
@@ -198,7 +194,7 @@ enum InitCommand {
     return pipeline(of: profile).clusters(into: &ignored).flatMap(\.services).map(\.facts.service.name)
   }
 
-  private static func pipeline(of profile: NewProfile) -> Pipeline {
-    Pipeline(profiles: [Pipeline.Document(Source(name: "", bytes: profile.yamlBytes))])
+  private static func pipeline(of profile: NewProfile, at path: String = "") -> Pipeline {
+    Pipeline(profiles: [Pipeline.Document(Source(name: path, bytes: profile.yamlBytes))])
   }
 }

@@ -73,6 +73,7 @@ enum RenderCommand {
         changes += [FileChange(file.path, from: old, to: bytes)].compactMap(\.self)
         try replacement.add(file.path, bytes, isExecutable: file.isExecutable)
       }
+      try replacement.prepare()
       let plan = run.plan(of: changes, rendering)
       let color = (invocation.value(of: .color) ?? .auto).isOnOutput
       summary += line(rendering, directory: place, isUnchanged: changes.isEmpty)

@@ -233,6 +233,12 @@ extension Diagnostic {
   ///
   /// `location` is the place in a profile that refers to the file, if any.
   init(_ error: FileError, at location: SourceRange?) {
-    self.init(.error, .inputOutput, "can't \(error.action) \(error.path): \(error.reason)", at: location)
+    self.init(
+      .error,
+      .inputOutput,
+      "can't \(error.action) \(error.path): \(error.reason)",
+      at: location,
+      help: error.help
+    )
   }
 }

@@ -72,11 +72,17 @@ enum ScriptFiles {
         help: error.isTooLarge ? download : "name a readable file, relative to this file's directory"
       )
     }
-    if source.bytes.count > space
+    if source.bytes.count > maxSize
       || source.bytes.count > UserData.limit && Compressor.zlib.gzip(source.bytes).count > UserData.limit
     {
       return reject(
         "its \(source.bytes.count) bytes can't fit into EC2's \(UserData.limit) bytes of user-data",
+        help: download
+      )
+    }
+    if source.bytes.count > space {
+      return reject(
+        "the scripts up to this one total \(maxSize - space + source.bytes.count) bytes, but the limit for all together is \(maxSize)",
         help: download
       )
     }

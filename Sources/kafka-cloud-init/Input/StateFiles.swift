@@ -4,15 +4,17 @@ import State
 extension PreviousState {
   /// Reads a cluster's output directory, which need not exist.
   init(directory: String) {
+    var failure: FileError?
+    do throws(FileError) { _ = try names(in: directory) } catch { failure = error }
     self = StateLoader.load(directory) { path in
       (try? names(in: "\(directory)/\(path)")) ?? []
     } read: { path in
-      let path = "\(directory)/\(path)"
-      if kind(at: path) == nil { return nil }
       do throws(FileError) {
-        return .success(try readFile(path, .regular))
+        // A directory that can't be listed is not empty.
+        if let failure { throw failure }
+        return .success(try readFile("\(directory)/\(path)", .regular))
       } catch {
-        return .failure(Diagnostic(error, at: nil))
+        return error.isMissing ? nil : .failure(Diagnostic(error, at: nil))
       }
     }
   }

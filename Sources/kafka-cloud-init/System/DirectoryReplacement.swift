@@ -49,12 +49,17 @@ struct OutputDirectory: ~Copyable {
 ///
 /// The new version is written to a staging directory next to the old version. If the run fails, it removes the staging
 /// directory. If it crashes, the next run does that. The user's own files stay in place throughout.
+///
+/// A mount point can't be swapped, so it holds its own staging directory, whose files are moved one by one.
 final class DirectoryReplacement {
   private let directory: String
   private let staging: String
+  private let isStagedWithin: Bool
   /// The generated files in the old version.
   private let written: GeneratedFileSet
   private var paths: Set<String> = []
+  /// All files in the old version.
+  private var old: [String] = []
   private var hasBegun = false
   private var isChanged = false
 
@@ -63,27 +68,38 @@ final class DirectoryReplacement {
     self.directory = directory
     let slash =
       directory.utf8.lastIndex(of: UInt8(ascii: "/")).map { directory.utf8.index(after: $0) } ?? directory.startIndex
-    staging = "\(directory[..<slash]).\(directory[slash...]).new"
+    isStagedWithin = isMountPoint(directory)
+    staging = "\(isStagedWithin ? "\(directory)/" : directory[..<slash]).\(directory[slash...]).new"
     written = try GeneratedFileSet(in: directory)
   }
 
-  deinit { if hasBegun { clear() } }
+  deinit { if hasBegun { try? clear() } }
 
   /// Removes the staging directory.
   ///
   /// Remove the render manifest last. If this run is interrupted, the next run needs the manifest to tell generated
   /// files from the user's files.
-  private func clear() {
-    for name in (try? names(in: staging)) ?? [] where !name.bytewise.elementsEqual(RenderManifest.path) {
-      remove("\(staging)/\(name)")
+  private func clear() throws(FileError) {
+    _ = unsafe chmod(staging, 0o700)
+    for name in try names(in: staging) where !name.bytewise.elementsEqual(RenderManifest.path) {
+      try remove("\(staging)/\(name)")
     }
-    remove(staging)
+    try remove(staging)
   }
 
   /// Recovers from an earlier crash, and creates the staging directory.
   func begin() throws(FileError) {
-    if kind(at: directory) != nil { try restoreUserFiles(except: try GeneratedFileSet(in: staging), replacing: false) }
-    clear()
+    if kind(at: directory) != nil && !isStagedWithin {
+      // Nothing can be moved out of a read-only directory.
+      _ = unsafe chmod(staging, 0o700)
+      try restoreUserFiles(except: try GeneratedFileSet(in: staging), replacing: false)
+    }
+    do throws(FileError) {
+      try clear()
+    } catch var error {
+      error.help = "an earlier render left \(staging) behind. Remove it: `sudo rm -r \(staging.shellQuotedIfNeeded)`"
+      throw error
+    }
     if unsafe mkdir(staging, 0o777) != 0 { throw FileError("create directory", staging) }
     hasBegun = true
   }
@@ -110,28 +126,50 @@ final class DirectoryReplacement {
     }
   }
 
-  /// Swaps in the new version.
+  /// Checks that the old files can be removed, so that no run changes the directory and then leaves them behind.
+  func prepare() throws(FileError) {
+    old = try files(below: directory).filter { !"\(directory)/\($0)".bytewise.hasPrefix("\(staging)/") }
+    isChanged = isChanged || old.contains { written.contains($0) && !paths.contains($0) }
+    let parents: [String] = old.filter(written.contains).map { path in
+      ([directory[...]] + path.bytewise.split(separator: "/").dropLast()).joined(separator: "/")
+    }
+    for parent in Set(parents + [directory]).sorted() where isChanged && kind(at: parent) != nil {
+      if unsafe access(parent, W_OK) == 0 { continue }
+      var error: FileError = FileError("write", parent)
+      let operand: String = directory.shellQuotedIfNeeded
+      if error.code == EACCES {
+        error.help =
+          "run `chmod -R u+w \(operand)`. If another user owns files there, first run `sudo chown -R \"$USER\" \(operand)`"
+      }
+      throw error
+    }
+  }
+
+  /// Swaps in the new version, after `prepare`.
   ///
   /// Changes nothing if the new version equals the old version.
   func commit() throws(FileError) {
-    let old = try files(below: directory)
-    guard isChanged || old.contains(where: { written.contains($0) && !paths.contains($0) }) else { return }
+    guard isChanged else { return }
     if kind(at: directory) == nil {
       if unsafe rename(staging, directory) != 0 { throw FileError("write", directory) }
-    } else if link(old), exchange(staging, directory) == 0 {
+    } else if !isStagedWithin, link(), exchange(staging, directory) == 0 {
       try restoreUserFiles(except: written, replacing: true)
     } else {
-      try moveFiles(over: old)
+      try moveFiles()
     }
   }
 
   /// Prepares the staging directory to replace the output directory, and returns whether that worked.
   ///
-  /// The staging directory gets the same owner and mode, and a hard link to each of the user's own files.
-  private func link(_ old: [String]) -> Bool {
+  /// The new files get the same owner, and the staging directory gets the same mode, and a hard link to each of the user's own files.
+  private func link() -> Bool {
     var status = stat()
     guard unsafe stat(directory, &status) == 0 else { return false }
-    _ = unsafe chown(staging, status.st_uid, status.st_gid)
+    // After a render by root, the owner must still be able to replace the files.
+    let generated: [String] = paths.flatMap {
+      [$0, String($0.prefix(before: "/")), $0.bytewise.split(separator: "/").dropLast().joined(separator: "/")]
+    }
+    for path in Set(generated + [""]) { _ = unsafe lchown("\(staging)/\(path)", status.st_uid, status.st_gid) }
     _ = unsafe chmod(staging, status.st_mode & 0o7777)
     for path in old where !written.contains(path) && !paths.contains(path) {
       if let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")) {
@@ -162,7 +200,11 @@ final class DirectoryReplacement {
         try restoreUserFiles(except: written, in: path + "/", replacing: replacing)
       } else if kind(at: "\(directory)/\(path)") == nil {
         // When recovering from a crash, skip empty directories. The crashed run may have created them for generated files.
-        if replacing || inside?.isEmpty != true { unsafe rename("\(staging)/\(path)", "\(directory)/\(path)") }
+        if !replacing && inside?.isEmpty == true { continue }
+        if unsafe rename("\(staging)/\(path)", "\(directory)/\(path)") != 0 && inside?.isEmpty != true {
+          hasBegun = false
+          throw FileError("move your file back from", "\(staging)/\(path)")
+        }
       } else if replacing {
         _ = exchange("\(staging)/\(path)", "\(directory)/\(path)")
       }
@@ -170,7 +212,7 @@ final class DirectoryReplacement {
   }
 
   /// The fallback for file systems without atomic exchange or hard links: replaces the files one by one.
-  private func moveFiles(over old: [String]) throws(FileError) {
+  private func moveFiles() throws(FileError) {
     for path in paths.sorted() {
       if let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")) { try makeDirectory("\(directory)/\(path[..<slash])") }
       if unsafe rename("\(staging)/\(path)", "\(directory)/\(path)") != 0 {
@@ -178,7 +220,7 @@ final class DirectoryReplacement {
       }
     }
     for path in old where written.contains(path) && !paths.contains(path) {
-      remove("\(directory)/\(path)")
+      try remove("\(directory)/\(path)")
       if let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")) { unsafe rmdir("\(directory)/\(path[..<slash])") }
     }
   }

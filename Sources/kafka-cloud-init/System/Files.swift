@@ -13,8 +13,11 @@ struct FileError: Error {
   let path: String
   let code: Int32
   let reason: String
+  /// What the user can do, if the reason doesn't say that.
+  var help: String?
 
   var isTooLarge: Bool { code == EFBIG }
+  var isMissing: Bool { code == ENOENT || code == ENOTDIR }
 
   /// Creates an error for a failed file operation.
   ///
@@ -121,7 +124,7 @@ func writeErrors(_ text: String) {
 
 /// Creates a file.
 ///
-/// Fails if the file already exists.
+/// Fails if the file already exists, and leaves none if it can't be written whole.
 func writeFile(_ bytes: [UInt8], to path: String, isExecutable: Bool = false) throws(FileError) {
   let descriptor = unsafe open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, isExecutable ? 0o777 : 0o666)
   guard descriptor >= 0 else { throw FileError("write", path) }
@@ -129,7 +132,9 @@ func writeFile(_ bytes: [UInt8], to path: String, isExecutable: Bool = false) th
   do throws(FileError) { try writeAll(bytes, to: descriptor, path: path) } catch { failure = error }
   // Check the result of `close`, because some file systems report a full disk only then.
   if close(descriptor) != 0 && failure == nil { failure = FileError("write", path) }
-  if let failure { throw failure }
+  guard let failure else { return }
+  unsafe unlink(path)
+  throw failure
 }
 
 /// Creates a directory and any missing parents.
@@ -190,19 +195,28 @@ func names(in directory: String) throws(FileError) -> [String] {
 /// The sorted relative paths of all files below a directory.
 func files(below directory: String) throws(FileError) -> [String] {
   var files: [String] = []
-  for name in try names(in: directory) {
+  // Only root can read this directory of a file system.
+  for name in try names(in: directory) where name != "lost+found" {
     let path = "\(directory)/\(name)"
     files += kind(at: path) == .directory ? try kafka_cloud_init.files(below: path).map { "\(name)/\($0)" } : [name]
   }
   return files
 }
 
-/// Removes a file or directory tree, ignoring errors.
-func remove(_ path: String) {
-  if kind(at: path) == .directory {
-    for name in (try? names(in: path)) ?? [] { remove("\(path)/\(name)") }
-    unsafe rmdir(path)
-  } else {
-    unsafe unlink(path)
+/// Removes a file or directory tree, if it exists, even if its directories are read-only.
+func remove(_ path: String) throws(FileError) {
+  guard let kind: FileKind = kind(at: path) else { return }
+  if kind == .directory {
+    _ = unsafe chmod(path, 0o700)
+    for name in try names(in: path) { try remove("\(path)/\(name)") }
   }
+  if unsafe (kind == .directory ? rmdir : unlink)(path) != 0 { throw FileError("remove", path) }
+}
+
+/// Whether no file can be renamed between a directory and its parent.
+func isMountPoint(_ directory: String) -> Bool {
+  var (own, parent): (stat, stat) = (stat(), stat())
+  guard unsafe stat(directory, &own) == 0, unsafe stat("\(directory)/..", &parent) == 0 else { return false }
+  // A bind mount may have its parent's device. Linux compares the mounts before it looks at the names, and never renames `.`.
+  return unsafe own.st_dev != parent.st_dev || rename("\(directory)/.", "\(directory)/../.") != 0 && errno == EXDEV
 }

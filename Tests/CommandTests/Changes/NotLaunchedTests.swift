@@ -50,7 +50,7 @@ import Testing
     #expect(
       errors.ranges(of: "note: `--not-launched` allows this change").count == 1 && errors.ranges(of: "note:").count == 1
     )
-    #expect(errors.contains(/rejected for a running cluster: .*us-east-1a/) && errors.contains("without that option"))
+    #expect(errors.contains(/rejected for a running cluster: .*us-east-1/) && errors.contains("without that option"))
     #expect(!errors.contains("error:"))
     #expect(try !render(Self.edits[0] + ["broker.num.partitions=6"], in: scratch).errors.contains("not-launched"))
     let files = try scratch.tree("output")

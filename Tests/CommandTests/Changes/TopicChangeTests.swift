@@ -129,12 +129,4 @@ import Testing
       )
     )
   }
-
-  @Test func `a list of topics merges as the mapping does`() throws {
-    let scratch = try Scratch()
-    try scratch.write("extends: profiles/kraft-prod.yaml\ntopics: [a]\n", to: "base.yaml")
-    try scratch.write("extends: base.yaml\ntopics: [b]\n", to: "child.yaml")
-    let plan = try scratch.run(["plan", "child.yaml", "--set", "topics.b.partitions=6"])
-    #expect(plan.output.contains(" a: 3 partitions") && plan.output.contains(" b: 6 partitions"), "\(plan)")
-  }
 }

@@ -35,4 +35,10 @@ import Testing
     #expect(try cluster.run("render", both, "--allow-zone-change", "2").errors.contains("[several-orders]"))
     #expect(try cluster.run("render", nodes("adc"), "--allow-zone-change", "2").status == 0)
   }
+
+  @Test func `the option does not allow another region`() throws {
+    let moved: [String: String?] = ["nodes": "{count: 1, host: 'kafka-{id}.shop.internal', zones: [eu-west-1a]}"]
+    let outcome = try StagedCluster(nodes("a")).run("render", moved, "--allow-zone-change", "1")
+    #expect(outcome.status == 1 && outcome.errors.contains("would move to Region `eu-west-1`"), "\(outcome)")
+  }
 }

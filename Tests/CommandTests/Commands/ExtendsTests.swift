@@ -139,4 +139,37 @@ import Testing
     let other = "4L6g3nShT-eMCtK--X86sw"
     #expect(try composed("cluster_id=\(other)", "cluster=staging").contains("CLUSTER_ID: \(other)\n"))
   }
+
+  @Test(arguments: [
+    ("[a]", "a: 3"), ("[]", ""), ("{a: }", "a: 6 b: 3"), ("{a: {}, c: }", "a: 6 b: 3 c: 3"),
+  ])
+  func `a list of topics replaces the base's, and a mapping keeps their settings`(topics: String, expected: String)
+    throws
+  {
+    let scratch = try Scratch()
+    try scratch.write("extends: profiles/kraft-prod.yaml\ntopics: {a: {partitions: 6}, b: }\n", to: "base.yaml")
+    try scratch.write("extends: base.yaml\ntopics: \(topics)\n", to: "child.yaml")
+    let plan = try scratch.run(["plan", "child.yaml"])
+    #expect(plan.status == 0)
+    #expect(plan.output.matches(of: /\b([abc]: \d) partitions/).map(\.1).joined(separator: " ") == expected)
+  }
+
+  @Test func `a running cluster is told which topics a list leaves out`() throws {
+    let scratch = try Scratch()
+    try scratch.write("extends: profiles/kraft-prod.yaml\ntopics: [a, b]\n", to: "base.yaml")
+    try scratch.write("extends: base.yaml\ntopics: [a]\n", to: "child.yaml")
+    #expect(try scratch.run(["render", "base.yaml"]).status == 0)
+    #expect(try scratch.run(["render", "child.yaml"]).errors.contains("topic `b` is no longer in the profile"))
+  }
+
+  @Test func `a service keeps its settings if it is only named, and a list of services accepts --set`() throws {
+    let scratch = try Scratch()
+    let start = "cluster: a\nrelease: 8.3.2\nnodes: {count: 1, host: a.example}\n"
+    try scratch.write(start + "services: {broker: {heap: 777m}}\n", to: "base.yaml")
+    try scratch.write("extends: base.yaml\nservices: {broker: , rest-proxy: }\n", to: "child.yaml")
+    #expect(try scratch.run(["compose", "child.yaml"]).output.contains("-Xmx777m"))
+    try scratch.write(start + "services: [broker, kafka-ui]\n", to: "list.yaml")
+    let file = try scratch.run(["compose", "list.yaml", "--set", "services.broker.heap=777m"]).output
+    #expect(file.contains("-Xmx777m") && file.contains("  kafka-ui:") && !file.contains("  schema-registry:"))
+  }
 }

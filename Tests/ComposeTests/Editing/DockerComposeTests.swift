@@ -12,7 +12,7 @@ struct DockerComposeTests {
     let directory = try TemporaryDirectory()
     let variables = [
       "APPLICATION_SECRET=s", "KAFKA_MANAGER_PASSWORD=p", "KAFKA_UI_PASSWORD=p", "GRAFANA_PASSWORD=p",
-      "LOCAL_IPV4=10.0.1.11", "X=taken", "id=taken",
+      "STORE_PASSWORD=p", "LOCAL_IPV4=10.0.1.11", "X=taken", "id=taken",
     ]
     try directory.write(file.yaml, to: "docker-compose.yml")
     try directory.write(variables.joined(separator: "\n") + "\n", to: ".env")
@@ -46,6 +46,13 @@ struct DockerComposeTests {
   @Test func `docker-compose accepts a file whose services were renamed`() throws {
     let file = try RecognitionTests.generatedFile()
     try expectServices(of: [file])
+  }
+
+  @Test func `docker-compose accepts the merged and corrected settings`() throws {
+    try expectServices(of: LocalSettingTests.brokerCases.map { try LocalSettingTests.file($0.0) })
+    try expectServices(
+      of: LocalSettingTests.networkCases.map { try LocalSettingTests.file("", "networks: {default: \($0.0)}") }
+    )
   }
 
   @Test func `profile values survive docker-compose unchanged`() throws {

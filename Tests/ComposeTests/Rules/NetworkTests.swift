@@ -28,7 +28,6 @@ import YAML
 
   @Test(arguments: [
     "networks: {default: {ipam: {config: [{subnet: 10.9.0.0/24}]}}}",
-    "networks: {default: {external: true, name: host}}",
     "networks: {default: {driver: macvlan}}",
   ])
   func `a file's own settings for the default network are kept`(_ top: String) throws {

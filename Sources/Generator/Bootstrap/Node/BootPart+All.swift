@@ -253,7 +253,7 @@ extension BootPart {
         }
       ]),
     .step(.checkout, in: .mainScriptUnlessCompact, isOptional: true, with: "any other compose file") {
-      !$0.rendered.needsCheckout
+      $0.cluster.hasCheckout && !$0.rendered.needsCheckout
     }
     .reading(checkoutVariables),
     .functions(.room),

@@ -12,7 +12,26 @@ package enum Region {
   }
 
   /// The value of `--zones` for three brokers, although an account may have zones with other letters.
-  package static func exampleZones(in region: String) -> String { "\(region)a,\(region)b,\(region)c" }
+  package static func exampleZones(in region: String) -> String {
+    (zoneLetters[region] ?? "abc").map { "\(region)\($0)" }.joined(separator: ",")
+  }
+
+  /// The regions that don't have the zones a, b and c (aws-cloudformation/cfn-lint#1447).
+  private static let zoneLetters: [String: String] = [
+    "ap-northeast-1": "acd", "ca-central-1": "abd", "cn-north-1": "abd", regionWithTwoZones: "ac",
+  ]
+
+  /// An account sees two of its three zones, and their letters differ between accounts (cloudfoundry/bosh-bootloader#162).
+  package static let regionWithTwoZones: String = "us-west-1"
+
+  /// Whether the zone is the b or c that its region skips.
+  package static func lacks(zone: String) -> Bool {
+    guard let region: String = ofZone(zone), region != regionWithTwoZones, let letters: String = zoneLetters[region]
+    else {
+      return false
+    }
+    return "bc".contains { zone == "\(region)\($0)" && !letters.contains($0) }
+  }
 
   /// The regions as of November 2026 (botocore/data/endpoints.json of github.com/boto/botocore).
   ///

@@ -8,6 +8,8 @@ package struct ShellCommand {
   ///
   /// `--topic=a` is two words.
   package let words: [String]
+  /// The command as it was written.
+  let text: String
   /// The words without directories and without `.sh`, followed by the name of the image, whose entrypoint may be a tool.
   private let programs: Set<String>
   /// The first of those names that is not a shell or an option.
@@ -37,8 +39,10 @@ package struct ShellCommand {
   }
 
   /// Splits a script into commands, leaving out comments and messages.
-  package static func all(in script: String, image: String = "") -> [ShellCommand] {
-    let sections = ShellSection.all(in: script).map { (file: $0.file, commands: commands(in: $0.text)) }
+  ///
+  /// `file` is the script's path, if it runs only when something calls it.
+  package static func all(in script: String, image: String = "", file: String? = nil) -> [ShellCommand] {
+    let sections = ShellSection.all(in: script).map { (file: $0.file ?? file, commands: commands(in: $0.text)) }
     let name = ImageReference(image).name
     let whole = Script(words: sections.flatMap(\.commands).flatMap(words(of:)), image: name)
     return sections.flatMap { file, commands in
@@ -81,6 +85,7 @@ package struct ShellCommand {
   }
 
   private init?(_ text: Substring, in script: Script, image: String, file: String?) {
+    self.text = String(text)
     self.script = script
     self.file = file?.lowercased()
     let all = Self.words(of: text)
@@ -111,13 +116,36 @@ package struct ShellCommand {
       && !has("acl", "acls", "group", "consumer-group", "consumer-group-offset", "config", "configs")
   }
 
-  /// The commands that delete the user's data, each with a word for what it deletes.
+  /// A command that deletes the user's data.
+  package struct Deletion {
+    package let script: Int
+    package let command: ShellCommand
+    /// A word for what it deletes.
+    package let data: String
+    /// Nil unless it deletes files.
+    package let files: FileDeletionSearch.Match?
+
+    package var isCertain: Bool { files?.isCertain != false }
+  }
+
+  /// Finds the deletions in scripts, which run in this order.
   ///
   /// A smoke test doesn't count, and neither does text in a file that nothing runs.
-  package static func deletions(in commands: [ShellCommand], declaredTopics: some Sequence<String>) -> [(
-    index: Int, data: String
-  )] {
-    let found = commands.indices.compactMap { index in commands[index].deletedData.map { (index: index, data: $0) } }
+  package static func deletions(
+    in scripts: [[ShellCommand]],
+    directories: [DataDirectory],
+    declaredTopics: some Sequence<String>
+  ) -> [Deletion] {
+    let commands: [ShellCommand] = scripts.flatMap(\.self)
+    let found: [(offset: Int, element: Deletion?)] = scripts.indices.flatMap { script in
+      var search: FileDeletionSearch = FileDeletionSearch(in: directories)
+      return scripts[script].map { command -> Deletion? in
+        let files: FileDeletionSearch.Match? = search.match(command)
+        return (files == nil ? command.deletedData : "records").map {
+          Deletion(script: script, command: command, data: $0, files: files)
+        }
+      }
+    }.enumerated().filter { $0.element != nil }
     if found.isEmpty { return [] }
     let run = commands.filter { $0.file == nil && !$0.handlesOnlyFiles }
     let (isRun, listsTopics) = (filesRun(by: commands), run.contains { $0.has("--list", "list") })
@@ -127,19 +155,32 @@ package struct ShellCommand {
       if let topic = command.topic, !(listsTopics && topic.bytewise.hasPrefix("$")) { lastCreations[topic] = index }
     }
     for topic in declaredTopics { lastCreations[topic.lowercased()] = nil }
-    return found.filter { index, data in
-      if let file = commands[index].file { return isRun(file) }
-      return data == "records" || commands[index].topic.flatMap { lastCreations[$0] } ?? .max >= index
+    return found.compactMap { index, deletion in
+      if let file: String = commands[index].file { return isRun(file) ? deletion : nil }
+      let isKept: Bool = commands[index].topic.flatMap { lastCreations[$0] } ?? .max >= index
+      return deletion?.data == "records" || isKept ? deletion : nil
     }
   }
 
-  /// A test of whether one of the commands, or the system itself, may run a file.
+  /// A test of whether one of the commands, the system itself, or a file that either runs, may run a file.
   package static func filesRun(by commands: [ShellCommand]) -> (String) -> Bool {
-    let programs = Set(commands.filter { $0.file == nil && !$0.handlesOnlyFiles }.flatMap(\.programs))
-    return { file in
-      programs.contains(name(of: file))
-        || ["cron", "systemd", "rc.local", "/var/lib/cloud"].contains { file.bytewise.contains($0) }
+    let systemPaths: [String] = ["cron", "systemd", "rc.local", "/var/lib/cloud", "/etc/logrotate", "tmpfiles.d/"]
+    func isRunBySystem(_ file: String) -> Bool { systemPaths.contains { file.bytewise.contains($0) } }
+    var uncalled: [String: [ShellCommand]] = [:]
+    var pending: [ShellCommand] = []
+    for command in commands where !command.handlesOnlyFiles || command.hasWord(containing: "/etc/cron") {
+      if let file: String = command.file, !isRunBySystem(file) {
+        uncalled[name(of: file), default: []].append(command)
+      } else {
+        pending.append(command)
+      }
     }
+    var programs: Set<String> = []
+    while let command: ShellCommand = pending.popLast() {
+      programs.formUnion(command.programs)
+      for program in command.programs { pending += uncalled.removeValue(forKey: program) ?? [] }
+    }
+    return { programs.contains(name(of: $0)) || isRunBySystem($0) }
   }
 
   private static func name(of path: String) -> String {
@@ -205,9 +246,7 @@ package struct ShellCommand {
       ["retention.ms", "retention.bytes"].contains(name)
         && Int(value).map { $0 >= 0 && ($0 <= 10_000 || script.resetsRetention) } == true
     }
-    if hasNoRetention && has("--alter", "alter-config", "alter", "set-config") { return true }
-    let dataPaths = ["/var/lib/kafka", "/var/lib/kafka/data", "/var/lib/zookeeper", "/var/lib/zookeeper/data"]
-    return runs("rm") && dataPaths.contains { has($0, "\($0)/", "\($0)/*") }
+    return hasNoRetention && has("--alter", "alter-config", "alter", "set-config")
   }
 
   /// Whether the command moves the committed offsets of a group.

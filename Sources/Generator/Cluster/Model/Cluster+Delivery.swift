@@ -40,6 +40,16 @@ extension Cluster {
   /// Whether a node's host name automatically resolves to the new instance after a replacement.
   package var hostNamesFollowInstances: Bool { hostedZone != nil || nodes.allSatisfy { $0.address != nil } }
 
+  /// Whether the nodes find each other through DNS, rather than by fixed addresses.
+  package var resolvesPeersByDNS: Bool { nodes.count > 1 && nodes[0].address == nil }
+
+  /// Whether no public DNS server can know the host names.
+  package var hasPrivateHostNames: Bool {
+    managedZone != nil || nodes[0].host.lowercased().bytewise.hasSuffix(".internal")
+  }
+
+  package func isHostName(_ name: String) -> Bool { nodes.contains { $0.host.lowercased() == name.lowercased() } }
+
   /// Whether anything outside a node must resolve the host names.
   ///
   /// Nothing does if a single broker advertises its address. Its own containers resolve the name without DNS.

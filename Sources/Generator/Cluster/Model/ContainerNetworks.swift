@@ -17,6 +17,11 @@ package struct ContainerNetworks: Sendable, Equatable {
   package var bridge: String { all.subnet(0, bits: 2).gateway }
   /// The address pool for Compose networks, including any that an `--upstream` compose file declares.
   package var composePool: String { all.subnet(1, bits: 1).description }
+  /// Whether a CIDR block overlaps the subnet of Docker's bridge.
+  package func bridgeOverlaps(_ block: String) -> Bool {
+    AddressRange(containing: block)?.overlaps(all.subnet(0, bits: 2)) == true
+  }
+
   /// The prefix length to give each Docker network so that `count` networks fit in the pool.
   ///
   /// With up to four networks, each has at least 29 container addresses. With more networks, each has at least 13.

@@ -13,4 +13,6 @@ package struct Inheritance: Sendable {
   package var retentions: [String: String] = [:]
   /// The ids of the brokers whose Kafka Connect can use the instance role.
   package var connectorsWithRole: Set<Int> = []
+  /// The address of Docker's bridge on the nodes, with its prefix length.
+  package var dockerBridge: String?
 }

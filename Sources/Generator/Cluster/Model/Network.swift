@@ -1,5 +1,6 @@
 package import Diagnostics
 import Profile
+import Text
 
 /// The VPC settings of the instances, and the Docker networks on each instance.
 package struct Network: Sendable {
@@ -15,6 +16,8 @@ package struct Network: Sendable {
   package let containers: ContainerNetworks
   /// The addresses of the nodes, clients and administrators.
   let knownAddresses: [Located<AddressRange>]
+  /// Whether nothing in the profile points to another VPC.
+  let usesDefaultVPC: Bool
 
   package var namesVPC: Bool { clients.contains { ClientSource($0) == .vpc } }
 
@@ -28,13 +31,40 @@ package struct Network: Sendable {
       }
   }
 
-  /// Finds the first entry of `knownAddresses` that overlaps the CIDR block in `text`.
-  ///
-  /// The result also contains the CIDR block in canonical notation.
-  package func hosts(within text: String) -> (range: String, hosts: Located<String>)? {
-    guard let range = AddressRange(text), let known = knownAddresses.first(where: { $0.value.overlaps(range) }) else {
-      return nil
+  /// Whether the text is the address of a host on the internet.
+  package static func isPublic(address: String) -> Bool {
+    // IPv6 has its global addresses in 2000::/3 (RFC 4291).
+    guard let host: AddressRange = AddressRange(address: address) else {
+      return Pattern("^2[0-9a-f]{3}:").matches(address)
     }
-    return (range.description, Located(known.value.description, at: known.location))
+    let local: [AddressRange] = ["0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16"].compactMap { AddressRange($0) }
+    return !(ContainerNetworks.privateRanges + local).contains { $0.contains(host) }
+  }
+
+  /// Reports a range of Docker's that overlaps the addresses of real hosts, which the node would route to its own bridge.
+  ///
+  /// `subject` names the setting, and `isRunning` says whether the running nodes already have it.
+  package func checkOverlap(
+    of block: Located<String>,
+    subject: String,
+    remedy: String,
+    isRunning: Bool,
+    into diagnostics: inout DiagnosticCollector
+  ) {
+    guard let range: AddressRange = AddressRange(containing: block.value) else { return }
+    let known: Located<AddressRange>? = knownAddresses.first { $0.value.overlaps(range) }
+    guard known != nil || usesDefaultVPC && AddressRange(Self.defaultVPC)?.overlaps(range) == true else { return }
+    diagnostics.append(
+      Diagnostic(
+        isRunning ? .warning : .error,
+        .containerRange,
+        "\(subject) (`\(range)`) overlaps \(known.map { "`\($0.value)`" } ?? "the default VPC (`\(Self.defaultVPC)`)"), "
+          + "so the node would be unable to reach hosts at those addresses",
+        at: block.location,
+        help: "choose a range that no host uses, or \(remedy)"
+          + (known == nil ? ". For another VPC, set `network.vpc`" : ""),
+        notes: known.map { [Diagnostic.Note("the overlapping addresses are set here", at: $0.location)] } ?? []
+      )
+    )
   }
 }

@@ -72,6 +72,7 @@ struct Resolver {
         ref: profile.checkout.ref?.value ?? release.checkout.ref,
         directory: profile.checkout.directory?.value ?? release.checkout.directory
       ),
+      hasCheckout: profile.checkout.isEnabled,
       commit: commit,
       packages: profile.cloudConfig.packages,
       cloudConfig: profile.cloudConfig.others,
@@ -214,7 +215,9 @@ struct Resolver {
       clients: asked.clients.map(\.value),
       administrators: asked.administrators.map(\.value),
       containers: profile.containerNetworks,
-      knownAddresses: profile.knownAddresses
+      knownAddresses: profile.knownAddresses,
+      usesDefaultVPC: asked.vpc == nil && asked.subnets.isEmpty && profile.instance.securityGroups.isEmpty
+        && patterns.allSatisfy { $0.address?.value.bytewise.hasPrefix("172.31.") != false }
     )
   }
 

@@ -143,7 +143,8 @@ struct ServiceEdit {
   /// Adds the service to the default network, where the built-in services find each other.
   private func joinDefaultNetwork(_ service: inout Mapping) {
     if facts.service.isCustom { return }
-    if service["network_mode"]?.scalar?.text == "host" { service["network_mode"] = nil }
+    // With any mode, such as `host` or `bridge`, the names of the other services don't resolve.
+    service["network_mode"] = nil
     guard let networks = service["networks"] else { return }
     if var named = networks.mapping, named["default"] == nil {
       named["default"] = .null
@@ -167,8 +168,7 @@ struct ServiceEdit {
 
   private func setNames(_ names: HostNames, in service: inout Mapping) {
     service["hostname"] = names.hostName.map(YAMLNode.string)
-    // A container that shares another container's network can't have aliases.
-    if names.aliases.isEmpty || service["network_mode"] != nil { return }
+    if names.aliases.isEmpty { return }
     let networkNames = (service["networks"]?.sequence ?? ["default"]).map {
       Mapping.Entry(key: $0.scalar?.text ?? "", keyLocation: $0.location, value: .null)
     }
@@ -190,17 +190,18 @@ struct ServiceEdit {
       YAMLNode.string("\($0.key):\($0.value.scalar?.text ?? "")").withLocation($0.value.location)
     }
     let base = others.map { YAMLNode(.sequence($0)) } ?? service["extra_hosts"]
-    service["extra_hosts"] = merged(hosts, into: base, containerPart: \.hostName)
+    service["extra_hosts"] = merged(hosts, into: base, containerPart: \.itemName)
   }
 
   /// Sets the restart policy, shutdown behaviour and health check for unattended operation.
   private func setLifecycle(of service: inout Mapping) {
     service["restart"] = "unless-stopped"
-    for (key, value) in facts.service.runtimeSettings where service[key] == nil { service[key] = value }
-    if context.hasLocalController, service["depends_on"] == nil {
+    for (key, value) in facts.service.runtimeSettings { service.merge(value, into: key) }
+    if facts.service == .controller { service.removeItems(of: "depends_on") { $0 == Service.broker.name } }
+    if context.hasLocalController {
       // Make the broker depend on the controller, so that Compose stops the broker first. A broker needs a running
       // controller to hand over partition leadership during shutdown.
-      service["depends_on"] = ([.string(Service.controller.name)] as YAMLNode).inFlow
+      service.addDependencies(([.string(Service.controller.name)] as YAMLNode).inFlow)
     }
     setHealthCheck(of: &service)
   }
@@ -223,8 +224,8 @@ struct ServiceEdit {
     if !facts.service.isCoreService && !facts.service.alwaysRunsAsOwner {
       service["user"] = facts.service.uid.map { .string("\($0):\($0)") }
     }
-    if service["security_opt"] == nil { service["security_opt"] = (["no-new-privileges:true"] as YAMLNode).inFlow }
-    if service["cap_drop"] == nil { service["cap_drop"] = (["ALL"] as YAMLNode).inFlow }
+    service.merge((["no-new-privileges:true"] as YAMLNode).inFlow, into: "security_opt")
+    service.merge((["ALL"] as YAMLNode).inFlow, into: "cap_drop")
   }
 
   // MARK: Ports and volumes

@@ -12,6 +12,7 @@ enum ComposeRules {
     ImageRule(),
     RemovedVariableRule(),
     MemoryLimitRule(),
+    LocalSettingRule(),
     JavaOptionRule(),
     JavaAgentRule(origin: .profile),
     ReplacedSettingRule(),
@@ -82,13 +83,16 @@ enum ComposeRules {
       RetentionRule(),
       CompactionRule(),
       RecordSizeRule(),
+      ClientTimeoutRule(),
       UncleanElectionRule(),
       TopicLimitRule(),
       OpenFileRule(),
       IneffectiveSettingRule(),
       WrongUnitRule(),
     ]
-    static let companion: [any Rule<ContainerSettings>] = [ProducerSizeRule(), InternalTopicReplicaRule()]
+    static let companion: [any Rule<ContainerSettings>] = [
+      ProducerSizeRule(), InternalTopicReplicaRule(), ClientTimeoutRule(),
+    ]
 
     func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
       for entry in context.written {

@@ -21,6 +21,15 @@ extension ComposeFile {
     }
   }
 
+  /// The subnets that the file gives its networks, each with its CIDR block.
+  static func subnets(in file: Mapping) -> [(network: String, subnet: YAMLNode, block: String)] {
+    (file["networks"]?.mapping?.entries ?? []).flatMap { network in
+      (network.value.mapping?["ipam"]?.mapping?["config"]?.sequence ?? []).compactMap { item in
+        item.mapping?["subnet"].map { (network.key, $0, resolvingDefaults($0.scalar?.text ?? "")) }
+      }
+    }
+  }
+
   static func isInDefaultNetwork(_ service: YAMLNode) -> Bool {
     guard let service = service.mapping, service["network_mode"] == nil else { return false }
     guard let networks = service["networks"] else { return true }

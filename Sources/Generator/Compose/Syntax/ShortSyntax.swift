@@ -3,8 +3,8 @@ package import YAML
 
 /// Accessors for Compose's short and long syntax.
 extension YAMLNode {
-  /// The name in an item of `extra_hosts`.
-  var hostName: String? { scalar.map { String($0.text.prefix(before: ":").prefix(before: "=")) } }
+  /// The name in an item such as `name=value` or `name:value`, as in `extra_hosts` or `sysctls`.
+  var itemName: String? { scalar.map { String($0.text.prefix(before: ":").prefix(before: "=")) } }
 
   /// The host path in an item of `volumes`: the first part of the short syntax, or `source`.
   package var hostPath: String? {

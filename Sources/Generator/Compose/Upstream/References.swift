@@ -8,17 +8,8 @@ extension ComposeFile {
   /// Returns the environment variables that were removed.
   static func dropReferences(to dropped: Set<String>, in service: inout Mapping) -> [Mapping.Entry] {
     for key in ["depends_on", "links", "external_links", "volumes_from"] {
-      guard let value = service[key] else { continue }
-      switch value.content {
-      case .sequence(let items):
-        let left = items.filter { !dropped.contains(serviceName($0)) }
-        service[key] = left.isEmpty ? nil : value.withContent(.sequence(left))
-      case .mapping(var conditions):
-        conditions.entries.removeAll { dropped.contains($0.key) }
-        service[key] =
-          conditions.entries.isEmpty ? nil : value.withContent(.mapping(conditions))
-      case .scalar: break
-      }
+      service.removeItems(of: key, where: dropped.contains)
+      if service[key]?.namedItems.isEmpty == true { service[key] = nil }
     }
     for key in ["network_mode", "ipc", "pid"] {
       guard let value = service[key]?.scalar?.text, let other = value.removingPrefix("service:") else { continue }
@@ -42,11 +33,6 @@ extension ComposeFile {
 
   /// The suffix of the variable that holds a Connect converter's schema registry URL.
   private static let registry = "_SCHEMA_REGISTRY_URL"
-
-  /// The service in an item such as `broker`, `broker:alias` or `broker:ro`.
-  private static func serviceName(_ item: YAMLNode) -> String {
-    String((item.scalar?.text ?? "").prefix(before: ":"))
-  }
 
   /// Whether the value contains one of these service names as a host name.
   static func names(_ services: Set<String>, in value: String) -> Bool {
@@ -85,7 +71,7 @@ extension ComposeFile {
     let used = Set(
       services.entries.flatMap { entry in
         (entry.value.mapping?["volumes"]?.sequence ?? []).map { item in
-          item.mapping?["source"]?.scalar?.text ?? serviceName(item)
+          item.mapping?["source"]?.scalar?.text ?? item.itemName ?? ""
         }
       }
     )

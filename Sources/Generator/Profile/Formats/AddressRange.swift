@@ -21,6 +21,16 @@ package struct AddressRange: Sendable, Equatable, CustomStringConvertible {
     self.init(first: first, length: length)
   }
 
+  /// Parses an address with a prefix length, such as `10.0.0.1/16`, as the range that it is in.
+  package init?(containing text: String) {
+    let address: Substring = text.prefix(before: "/")
+    guard let number: UInt32 = Self.number(String(address)),
+      let length: Int = text.removingPrefix("\(address)/").flatMap({ Int($0) }),
+      (0...32).contains(length)
+    else { return nil }
+    self.init(first: number & Self.mask(length), length: length)
+  }
+
   /// A /32 range containing only `address`.
   package init?(address: String) {
     guard let number = Self.number(address) else { return nil }

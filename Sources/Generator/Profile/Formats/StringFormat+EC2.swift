@@ -105,11 +105,11 @@ extension StringFormat {
   static let email = StringFormat(
     id: .badEmail,
     noun: "email address",
-    pattern: #"^[A-Za-z0-9._%+-]{1,64}@[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+$"#,
-    help: "use a single address, such as ops@example.com"
+    pattern: #"^[A-Za-z0-9._%+!#$&'*/=?^~-]{1,64}@[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+$"#,
+    help: "use a single address in ASCII, without a name or spaces, such as ops@example.com"
   ) { text in
     let parts = text.bytewise.split(separator: "@", omittingEmptySubsequences: false)
-    guard parts.count == 2, parts[0].hasValidCharacters(1...64, allowing: "._%+-") else { return false }
+    guard parts.count == 2, parts[0].hasValidCharacters(1...64, allowing: "._%+!#$&'*/=?^~-") else { return false }
     let labels = parts[1].bytewise.split(separator: ".", omittingEmptySubsequences: false)
     return labels.count > 1 && labels.allSatisfy { $0.hasValidCharacters(1...63, allowing: "-") }
   }

@@ -6,14 +6,24 @@ package import YAML
 extension YAMLNode {
   /// Merges this base profile with `upper`, the profile that extends it.
   package func extended(by upper: YAMLNode) -> YAMLNode {
-    inherited(by: upper).withTopicMapping.overlaid(with: upper.withTopicMapping)
+    let base: YAMLNode = inherited(by: upper).withMapping(forList: "topics")
+    var changes: YAMLNode = upper
+    // An entry without a value only names a topic or a service, as an empty mapping does.
+    for key in ["services", "topics"] {
+      guard var profile: Mapping = changes.mapping, let named: Mapping = profile[key]?.mapping,
+        let inherited: IndexedMapping = base.mapping?[key]?.mapping.map(IndexedMapping.init)
+      else { continue }
+      profile[key]?.content = .mapping(
+        Mapping(named.entries.filter { $0.value.scalar?.type != .null || inherited[$0.key] == nil })
+      )
+      changes.content = .mapping(profile)
+    }
+    return base.overlaid(with: changes)
   }
 
-  /// This profile with a list of topics written as the mapping that it stands for, so that both forms merge alike.
-  fileprivate var withTopicMapping: YAMLNode {
-    guard var profile: Mapping = mapping, let topics: YAMLNode = profile["topics"],
-      let items: [YAMLNode] = topics.sequence
-    else { return self }
+  /// This profile with a list of names written as the mapping that it stands for, so that a mapping can be merged into it.
+  fileprivate func withMapping(forList key: String) -> YAMLNode {
+    guard var profile: Mapping = mapping, let items: [YAMLNode] = profile[key]?.sequence else { return self }
     let entries: [Mapping.Entry] = items.compactMap { item in
       item.scalar.flatMap {
         $0.type == .null ? nil : Mapping.Entry(key: $0.text, keyLocation: item.location, value: .null)
@@ -21,7 +31,7 @@ extension YAMLNode {
     }
     // The reader reports any other item.
     if entries.count < items.count { return self }
-    profile["topics"]?.content = .mapping(Mapping(entries))
+    profile[key]?.content = .mapping(Mapping(entries))
     return withContent(.mapping(profile))
   }
 
@@ -191,12 +201,14 @@ package struct Override: Sendable {
 
   /// Returns the profile with this value set, or reports an error if the path is invalid.
   package func applied(to profile: YAMLNode, into diagnostics: inout DiagnosticCollector) -> YAMLNode {
-    set(
-      steps[...],
-      in: isName ? profile.inherited(by: ["cluster": value]) : profile.withTopicMapping,
-      path: "",
-      &diagnostics
-    )
+    var base: YAMLNode = isName ? profile.inherited(by: ["cluster": value]) : profile.withMapping(forList: "topics")
+    // A mapping in which every service has settings would no longer list the services, but add the default ones.
+    if steps.count > 1, case .key("services") = steps[0], case .key(let name) = steps[1],
+      profile.mapping?["services"]?.sequence?.contains(where: { $0.scalar?.text != name }) == true
+    {
+      base = base.withMapping(forList: "services")
+    }
+    return set(steps[...], in: base, path: "", &diagnostics)
   }
 
   private func set(

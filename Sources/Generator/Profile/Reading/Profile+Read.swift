@@ -18,6 +18,7 @@ extension Profile {
 extension Reader {
   fileprivate mutating func profile(_ document: YAMLNode) -> Profile? {
     guard var top = open(document, Schema.profile, path: "", place: "") else { return nil }
+    let hasCheckout: Bool = top.mapping["checkout"]?.scalar?.type != .boolean(false)
     top.mapping.entries.removeAll { Schema.features.contains($0.key) && $0.value.scalar?.type == .boolean(false) }
     // Ignore the value of `extends`, because the base profile has already been merged into this one.
     _ = node("extends", in: top)
@@ -64,7 +65,7 @@ extension Reader {
       broker: trackingErrors(forKey: "broker") { $0.brokerProperties(in: top) },
       topics: trackingErrors(forKey: "topics") { $0.topics(in: top) },
       data: data,
-      checkout: trackingErrors(forKey: "checkout") { $0.checkout(in: top) },
+      checkout: trackingErrors(forKey: "checkout") { $0.checkout(in: top, isEnabled: hasCheckout) },
       instance: trackingErrors(forKey: "instance") { $0.instance(in: top) },
       delivery: trackingErrors(forKey: "delivery") { $0.delivery(in: top) },
       alarms: trackingErrors(forKey: "alarms") { $0.alarms(in: top) },

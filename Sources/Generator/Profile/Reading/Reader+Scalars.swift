@@ -28,11 +28,12 @@ extension Reader {
 
   /// Reads a string without applying the key's rule.
   mutating func string(_ name: String, in object: Object) -> Located<String>? {
-    node(name, in: object).flatMap { string($0, path: object.path(of: name)) }
+    node(name, in: object).flatMap { string($0, path: object.path(of: name), key: object.section[name]) }
   }
 
   /// Reads a scalar as a string, and reports an error for null or an unquoted boolean.
-  mutating func string(_ node: YAMLNode, path: String, format: StringFormat? = nil) -> Located<String>? {
+  mutating func string(_ node: YAMLNode, path: String, format: StringFormat? = nil, key: Key? = nil) -> Located<String>?
+  {
     guard let scalar = node.scalar else {
       reportWrongType(node, path, "a string", help: format?.id == .badVolume ? format?.help : nil)
       return nil
@@ -43,7 +44,7 @@ extension Reader {
         .missingValue,
         "`\(path)` has no value",
         at: node.location,
-        help: "add a value, or remove `\(path)`"
+        help: key?.missingKeyHelp ?? "add a value, or remove `\(path)`"
       )
       return nil
     case .boolean:
@@ -165,11 +166,21 @@ extension Reader {
     return nil
   }
 
-  /// Warns about an unknown AWS Region.
+  /// Warns about an unknown AWS Region or zone.
   ///
   /// The name may be a typo, but it may also be a new Region, so this is not an error.
   private mutating func checkRegion(of zone: Located<String>, path: String) {
-    guard let region = Region.ofZone(zone.value), !Region.all.contains(region) else { return }
+    guard let region = Region.ofZone(zone.value) else { return }
+    if Region.lacks(zone: zone.value) {
+      diagnostics.warning(
+        .unknownRegion,
+        "AWS offers no zone `\(zone.value)` to new accounts",
+        at: zone.location,
+        help:
+          "use one of \(Region.exampleZones(in: region)), or check with `aws ec2 describe-availability-zones --region \(region)`"
+      )
+    }
+    if Region.all.contains(region) { return }
     let area = Substring(region.utf8.dropLast(region.utf8.reversed().prefix { $0 != UInt8(ascii: "-") }.count))
     let near = Region.all.filter { $0.bytewise.hasPrefix(area) }
     diagnostics.warning(

@@ -24,7 +24,7 @@ extension Reader {
     switch Self.intent(of: node, for: key) {
     case nil: nil
     case .turnOffFeature: Schema.helpToTurnOff(key.name)
-    case .omitKey: key.name == "*" ? "remove this entry" : "to do without `\(key.name)`, remove the key"
+    case .omitKey: key.name == "*" ? "remove this entry" : "remove the key, and the default of `\(key.name)` applies"
     case .list(let items): "write it as `\(key.name): [\(items)]`"
     case .rangeOfNumbers: "write it as a list, such as `\(key.name): [1, 2, 3]`"
     case .nestedValue(let inner, let value): "write it as `\(key.name): {\(inner): \(value)}`"

@@ -3,7 +3,7 @@ import YAML
 
 extension Schema {
   /// The keys that `false` turns off, which a profile needs if its base profile has them.
-  static let features: [String] = ["alarms", "backup", "metrics", "security", "tunnel"]
+  static let features: [String] = ["alarms", "backup", "checkout", "metrics", "security", "tunnel"]
 
   /// How to turn off the feature that `path` is in; nil if it is in none.
   static func helpToTurnOff(_ path: String) -> String? {

@@ -170,7 +170,11 @@ package enum Schema {
       description: "[topics](use.md#topics) to create: a list of names, or a mapping of names to settings"
     ),
     Key("data", .mapping(data), description: "the data volume"),
-    Key("checkout", .mapping(checkout), description: "the cp-all-in-one repository that the nodes clone"),
+    Key(
+      "checkout",
+      .mapping(checkout),
+      description: "the cp-all-in-one repository that the nodes clone; `false` turns the checkout off"
+    ),
     Key("instance", .mapping(instance), description: "the EC2 instances"),
     Key("network", .mapping(network), description: "the network that the instances are launched into"),
     Key(

@@ -34,6 +34,7 @@ extension Profile {
   ///
   /// If a field is nil, the default for the Confluent Platform release applies.
   package struct Checkout: Sendable {
+    package let isEnabled: Bool
     package let repository: Located<String>?
     /// The branch or tag.
     package let ref: Located<String>?
@@ -45,9 +46,10 @@ extension Profile {
 }
 
 extension Reader {
-  mutating func checkout(in top: Object) -> Profile.Checkout {
+  mutating func checkout(in top: Object, isEnabled: Bool) -> Profile.Checkout {
     let object = section("checkout", in: top) ?? .empty(Schema.checkout, "checkout")
     return Profile.Checkout(
+      isEnabled: isEnabled,
       repository: text("repository", in: object),
       ref: text("ref", in: object),
       directory: text("directory", in: object),

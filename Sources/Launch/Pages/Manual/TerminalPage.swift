@@ -76,9 +76,7 @@ package struct TerminalPage {
   /// Columns if they fit, and otherwise one list item for each row.
   private func table(_ lines: [Line]) -> [String] {
     let margin = spaces(lines[0].indentation)
-    let cells = lines.compactMap(\.tableRow).map {
-      MarkdownLine.cells(of: $0).map { $0.bytewise.replacing("\\|", with: "|") }
-    }
+    let cells = lines.compactMap(\.tableRow).map { MarkdownLine.cells(of: $0).map(String.init) }
     let (header, body) = (cells[0], cells.dropFirst())
     let rows = [header.map { prose("**\($0)**") }] + body.map { $0.map(prose) }
     let widths = header.indices.map { column in rows.compactMap { $0.dropFirst(column).first?.width }.max() ?? 0 }

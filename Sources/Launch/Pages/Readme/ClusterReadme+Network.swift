@@ -31,7 +31,7 @@ extension ClusterReadme {
       + others.map { port in
         let number = port.port ?? "any, for container port \(port.target)"
         let who = port.isLocal ? "localhost only" : "anyone who can reach \(port.address), if you open the port"
-        return "| \(number) | \(port.purpose) | \(who) |"
+        return "| \(number) | \(port.purpose.markdownCell) | \(who) |"
       }
     let access: String =
       cluster.admissionAdvice.map { "A new security group admits no client to a port without a login. \($0)" }
@@ -49,11 +49,10 @@ extension ClusterReadme {
 
   static func outboundAccess(of cluster: Cluster) -> String {
     let region: String = cluster.region ?? "REGION"
+    let gitServer: Substring = (cluster.checkout.repository.removingPrefix("https://") ?? "").prefix(before: "/")
     let rows: [(purpose: String, hosts: [String])] = [
       ("Packages", cluster.operatingSystem.packageHosts(in: region)), ("Container images", registryHosts(of: cluster)),
-      (
-        "The git checkout", [String((cluster.checkout.repository.removingPrefix("https://") ?? "").prefix(before: "/"))]
-      ),
+      ("The git checkout", cluster.hasCheckout ? [String(gitServer)] : []),
       ("The metrics agent", cluster.hasMetrics && !cluster.release.hasMetricsAgent ? ["repo1.maven.org"] : []),
       ("AWS APIs", awsHosts(of: cluster, in: region)),
     ]

@@ -159,7 +159,7 @@ extension ClusterReadme {
   /// A table of the settings that have a value.
   static func table(_ title: String, _ rows: [Row]) -> String {
     "| \(title) | Value |\n| --- | --- |"
-      + rows.compactMap { row in row.value.map { "\n| \(row.setting) | \($0) |" } }.joined()
+      + rows.compactMap { row in row.value.map { "\n| \(row.setting) | \($0.markdownCell) |" } }.joined()
   }
 
   static func describe(_ tags: [Tag]) -> String { formattedList(tags.map { "`\($0.key)` = `\($0.value)`" }) }

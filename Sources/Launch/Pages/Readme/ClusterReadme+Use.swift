@@ -52,7 +52,8 @@ extension ClusterReadme {
     if cluster.topics.isEmpty { return "" }
     let rows: [String] = cluster.topics.map { topic in
       let settings: String =
-        topic.config.isEmpty ? "the brokers' defaults" : topic.settings.map { "`\($0)`" }.joined(separator: ", ")
+        topic.config.isEmpty
+        ? "the brokers' defaults" : topic.settings.map(\.markdownCode.markdownCell).joined(separator: ", ")
       return "| `\(topic.name.value)` | \(topic.partitions.value) | \(topic.replicas.value) | \(settings) |\n"
     }
     return """

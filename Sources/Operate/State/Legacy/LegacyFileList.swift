@@ -6,6 +6,11 @@ extension LegacyOutputReader {
     filesOfVersion01 + (names.contains { $0.bytewise.elementsEqual("kafka-node.sh") } ? filesOfVersion02 : [])
   }
 
+  /// Whether the entries include a file that only versions with a render manifest write.
+  static func hasLaterFiles(_ names: [String]) -> Bool {
+    names.contains(where: ["cluster.sh", "support.sh", "variables.sh"].contains)
+  }
+
   /// The files that kafka-cloud-init 0.1 wrote.
   private static let filesOfVersion01: [PathPattern] =
     ["README.md", "cloudformation.yaml", "terraform/main.tf.json", "iam/policy.json", "iam/trust.json"]

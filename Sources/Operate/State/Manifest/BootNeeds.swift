@@ -85,7 +85,7 @@ package enum BootNeeds {
     for node in deployment.nodes {
       let steps = steps(
         services: services(of: node).contains { Service.named($0.key)?.isCoreService != true },
-        checkout: node.composeFile.namesRelativeFile,
+        checkout: node.composeFile.namesRelativeFile && deployment.manifest.text(RenderManifest.checkoutKey) == nil,
         userCertificates: hasCertificates
       )
       var previous = Carryover.BootWords(

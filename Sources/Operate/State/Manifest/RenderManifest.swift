@@ -22,6 +22,8 @@ package struct RenderManifest: Sendable {
   package static let formKey: String = "user_data_form"
   /// The key that is present if the cluster was once rendered without the repair of time indexes.
   package static let predatesIndexRepairKey: String = "predates_index_repair"
+  /// The key that is present if the profile turns the checkout off.
+  package static let checkoutKey: String = "checkout"
   /// The key of `Cluster.inheritsVPCAccess`.
   ///
   /// Where it is absent, the VPC was admitted unless the profile named clients.

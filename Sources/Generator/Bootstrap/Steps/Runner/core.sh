@@ -13,6 +13,6 @@ set_owner() {
   chown -R "$OWNER" "$1"
 }
 
-check_out_commit() {
-  timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD
-}
+check_out_commit() { # with checkout
+  timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" && git checkout -q FETCH_HEAD # with checkout
+} # with checkout

@@ -1,7 +1,7 @@
 import Diagnostics
 import Profile
 import Text
-import YAML
+package import YAML
 
 /// Lookups in the profile's `cloud_config`.
 extension Cluster {
@@ -21,15 +21,28 @@ extension Cluster {
     }
   }
 
-  /// Docker's default log driver on the nodes.
-  package var logDriver: LogDriver {
-    var ignored = DiagnosticCollector()
-    let settings = ownFiles.last { $0.path == "/etc/docker/daemon.json" }.map { file in
-      YAMLNode.parse(Source(name: file.path, text: file.content.scalar?.text ?? ""), into: &ignored)?.mapping
-        ?? Mapping()
+  /// The user's own daemon.json, which replaces the generated one.
+  package var dockerSettings: (file: YAMLNode, settings: Mapping)? {
+    var ignored: DiagnosticCollector = DiagnosticCollector()
+    return ownFiles.last { $0.path == "/etc/docker/daemon.json" }.map { path, content in
+      (
+        content,
+        YAMLNode.parse(Source(name: path, text: content.scalar?.text ?? ""), into: &ignored)?.mapping ?? Mapping()
+      )
     }
-    return LogDriver(daemonSettings: settings)
   }
+
+  /// The CIDR blocks from which Docker takes its bridge and its networks.
+  package var dockerRanges: [String] {
+    guard let settings: Mapping = dockerSettings?.settings else { return [network.containers.range] }
+    let pools: [YAMLNode?] = (settings["default-address-pools"]?.sequence ?? []).map { $0.mapping?["base"] }
+    return ([settings["bip"]] + pools).compactMap {
+      $0?.scalar.flatMap { AddressRange(containing: $0.text)?.description }
+    }
+  }
+
+  /// Docker's default log driver on the nodes.
+  package var logDriver: LogDriver { LogDriver(daemonSettings: dockerSettings?.settings) }
 
   /// Every string in the profile's `cloud_config`, which can add files, commands and mounts to the nodes.
   package var cloudConfigTexts: [String] { YAMLNode(.mapping(cloudConfig)).leaves.compactMap { $0.scalar?.text } }

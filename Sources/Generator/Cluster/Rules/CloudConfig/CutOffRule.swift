@@ -1,7 +1,8 @@
-import Diagnostics
+import Catalog
+package import Diagnostics
 import YAML
 
-extension Diagnostic.ID { static let brokerCutOff: Self = .init("broker-cut-off") }
+extension Diagnostic.ID { package static let brokerCutOff: Self = .init("broker-cut-off") }
 
 /// Warns about settings in `cloud_config` that keep the broker from starting.
 struct CutOffRule: Rule {
@@ -23,6 +24,26 @@ struct CutOffRule: Rule {
         "makes cloud-init skip the whole user-data on instances with another launch index",
         at: entry.keyLocation,
         help: "remove this key"
+      )
+    }
+    // `IgnoredKeyRule` reports this key on the other systems.
+    let server: YAMLNode? =
+      cluster.operatingSystem == .amazonLinux2
+      ? cluster.cloudConfigEntries(at: "resolv_conf.nameservers").first?.value.leaves.first : nil
+    let daemon: YAMLNode? = cluster.dockerSettings?.settings["dns"]?.leaves.first?.withLocation(
+      cluster.dockerSettings?.file.location
+    )
+    for node in [server, daemon].compactMap(\.self)
+    where cluster.resolvesPeersByDNS && Network.isPublic(address: node.scalar?.text ?? "") {
+      let mistake: ScriptMistake = .publicResolver(in: cluster)
+      diagnostics.append(
+        Diagnostic(
+          mistake.severity,
+          mistake.id,
+          "`cloud_config` \(mistake.effect)",
+          at: node.location,
+          help: mistake.help
+        )
       )
     }
   }

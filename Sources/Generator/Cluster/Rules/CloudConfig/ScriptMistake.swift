@@ -37,6 +37,7 @@ struct ScriptMistake {
 
   static func all(in cluster: Cluster) -> [ScriptMistake] {
     disks(of: cluster) + network(of: cluster) + daemons(of: cluster) + others + interruptions(of: cluster)
+      + nameResolution(in: cluster)
   }
 
   static var secret: ScriptMistake {

@@ -1,6 +1,7 @@
 package import Diagnostics
 import Profile
 import Text
+import YAML
 
 extension Diagnostic.ID {
   package static let containerRange: Self = .init("container-range", needs: ["nodes"])
@@ -11,7 +12,8 @@ extension Diagnostic.ID {
 struct ContainerRangeRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let network = context.profile.delivery.network
-    let known = context.profile.knownAddresses
+    let (cluster, known): (Cluster, [Located<AddressRange>]) = (context.cluster, context.profile.knownAddresses)
+    checkDockerSettings(of: cluster, into: &diagnostics)
     guard let range = network.containers else {
       if ContainerNetworks.firstAvailable(avoiding: known.map(\.value)) != nil { return }
       diagnostics.error(
@@ -32,13 +34,26 @@ struct ContainerRangeRule: Rule {
         at: range.location,
         help: "choose a range within \(formattedList(ranges.map(\.description), "or")), or remove `network.containers`"
       )
-    } else if let other = known.first(where: { $0.value.overlaps(range.value) }) {
-      diagnostics.error(
-        .containerRange,
-        "`network.containers` (`\(range.value)`) overlaps `\(other.value)`, so containers would be unable to reach hosts at those addresses",
-        at: range.location,
-        help: "choose a range that no host uses, or remove `network.containers`",
-        notes: [Diagnostic.Note("the overlapping addresses are set here", at: other.location)]
+    } else {
+      cluster.network.checkOverlap(
+        of: Located(range.value.description, at: range.location),
+        subject: "`network.containers`",
+        remedy: "remove `network.containers`",
+        isRunning: cluster.inheritance.dockerBridge == cluster.network.containers.bridge,
+        into: &diagnostics
+      )
+    }
+  }
+
+  private func checkDockerSettings(of cluster: Cluster, into diagnostics: inout DiagnosticCollector) {
+    guard let file: YAMLNode = cluster.dockerSettings?.file else { return }
+    for block: String in cluster.dockerRanges {
+      cluster.network.checkOverlap(
+        of: Located(block, at: file.location),
+        subject: "a range in daemon.json",
+        remedy: "remove the file",
+        isRunning: cluster.previousCommands.contains([file]),
+        into: &diagnostics
       )
     }
   }

@@ -11,6 +11,15 @@ extension Diagnostic.ID { static let severalRegions: Self = .init("several-regio
 struct RegionRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let region = context.cluster.region else { return }
+    if region == Region.regionWithTwoZones, context.cluster.nodes.zones.count > 2 {
+      diagnostics.warning(
+        .unknownRegion,
+        "a new account has only two zones in `\(region)`",
+        at: context.cluster.nodes.last?.zone?.location,
+        help:
+          "use the two that `aws ec2 describe-availability-zones --region \(region)` lists, or another Region, such as us-west-2"
+      )
+    }
     guard
       let other = context.cluster.nodes.first(where: { ($0.zone?.value).flatMap(Region.ofZone) ?? region != region })
     else {

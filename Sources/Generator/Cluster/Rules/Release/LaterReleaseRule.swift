@@ -22,12 +22,16 @@ struct LaterReleaseRule: Rule {
     }
     if context.release.isKnown { return }
     let line: ReleaseLine = context.release.line.isKnown ? context.release.line : ReleaseLine.all[0]
-    diagnostics.warning(
-      .unknownRelease,
-      "release \(context.release.version) is newer than any release that kafka-cloud-init knows, so it is treated as the latest known \(line.major).\(line.minor) release",
-      at: context.profile.release.location,
-      help:
-        "read its release notes, and check that the image `\(context.release.facts(of: .broker)?.image ?? "")` exists"
+    diagnostics.append(
+      Diagnostic(
+        // A patch keeps the settings and formats of its release line.
+        context.release.line.isKnown ? .note : .warning,
+        .unknownRelease,
+        "release \(context.release.version) is newer than any release that kafka-cloud-init knows, so it is treated as the latest known \(line.major).\(line.minor) release",
+        at: context.profile.release.location,
+        help:
+          "read its release notes, and check that the image `\(context.release.facts(of: .broker)?.image ?? "")` exists"
+      )
     )
   }
 }

@@ -65,6 +65,15 @@ struct LocalInputRule: Rule {
         )
         continue
       }
+      if !cluster.hasCheckout {
+        diagnostics.error(
+          .relativePath,
+          "service `\(entry.key)` needs \(quoted(name)) from the checkout, but the profile has `checkout: false`",
+          at: path.location,
+          help: "use an absolute path on the node, or set `checkout` to the repository that contains the path"
+        )
+        continue
+      }
       let message =
         "service `\(entry.key)` needs \(quoted(name)), "
         + "which may not exist in the checkout directory `\(checkout.directory)`"

@@ -10,20 +10,24 @@ struct NetworkRule: Rule {
   func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
     let (file, cluster) = (context.file, context.cluster)
     checkNetworkCount(of: file, in: cluster, into: &diagnostics)
-    for network in file["networks"]?.mapping?.entries ?? [] {
-      for item in network.value.mapping?["ipam"]?.mapping?["config"]?.sequence ?? [] {
-        guard let subnet = item.mapping?["subnet"], let text = subnet.scalar?.text,
-          let (range, host) = cluster.network.hosts(within: text)
-        else { continue }
-        diagnostics.error(
+    for (network, subnet, block) in ComposeFile.subnets(in: file) where subnet.location != nil {
+      cluster.network.checkOverlap(
+        of: Located(block, at: subnet.location),
+        subject: "the subnet of network `\(network)`",
+        remedy: "remove `ipam`",
+        isRunning: cluster.previousCommands.contains([subnet]),
+        into: &diagnostics
+      )
+      guard cluster.network.containers.bridgeOverlaps(block), cluster.dockerSettings == nil else { continue }
+      diagnostics.append(
+        Diagnostic(
+          cluster.previousCommands.contains([subnet]) ? .warning : .error,
           .containerRange,
-          "subnet `\(range)` of network `\(network.key)` overlaps `\(host.value)`, "
-            + "so containers would be unable to reach hosts in the overlap",
+          "the subnet of network `\(network)` overlaps Docker's own bridge (`\(cluster.network.containers.bridge)`), so Docker won't create it",
           at: subnet.location,
-          help: "choose an unused range, or remove `ipam`",
-          notes: [Diagnostic.Note("the overlapping address is set here", at: host.location)]
+          help: "choose another range, or remove `ipam`"
         )
-      }
+      )
     }
   }
 
@@ -32,11 +36,8 @@ struct NetworkRule: Rule {
   /// Skips the check if the profile supplies its own daemon.json.
   private func checkNetworkCount(of file: Mapping, in cluster: Cluster, into diagnostics: inout DiagnosticCollector) {
     let made = ComposeFile.createdNetworks(in: file)
-    let isOwn = cluster.cloudConfig["write_files"]?.sequence?.contains {
-      $0.mapping?["path"]?.scalar?.text == "/etc/docker/daemon.json"
-    }
     let most = cluster.network.containers.maxNetworks
-    if made.count <= most || isOwn == true { return }
+    if made.count <= most || cluster.dockerSettings != nil { return }
     diagnostics.error(
       .tooManyNetworks,
       "the compose file has \(made.count) networks, "

@@ -1,6 +1,7 @@
 import Catalog
 import Cluster
 import Diagnostics
+import Services
 import Text
 import YAML
 
@@ -17,7 +18,7 @@ struct PublishedPortRule: Rule {
     for entry in services.entries {
       for item in entry.value.mapping?["ports"]?.sequence ?? [] {
         guard let port = PortMapping(item) else { continue }
-        checkAddress(of: port, of: entry.key, at: item.location, into: &diagnostics)
+        checkAddress(of: port, of: entry.key, at: item.location, on: context.node, into: &diagnostics)
         guard let owner = owners.add(port, of: entry.key, at: item.location) else { continue }
         let number = port.published ?? ""
         diagnostics.error(
@@ -37,9 +38,18 @@ struct PublishedPortRule: Rule {
     of port: PortMapping,
     of service: String,
     at location: SourceRange?,
+    on node: ClusterNode,
     into diagnostics: inout DiagnosticCollector
   ) {
     guard let address = port.address, !port.isLocal else { return }
+    if !["0.0.0.0", "::", "[::]", node.address].contains(address) {
+      return diagnostics.warning(
+        .openPort,
+        "service `\(service)` publishes port \(port.published ?? port.target) on \(quoted(address)), so it starts only on an instance with that address",
+        at: location,
+        help: "remove the IP address from the port mapping, so that the port is bound to localhost"
+      )
+    }
     diagnostics.warning(
       .openPort,
       "service `\(service)` publishes port \(port.published ?? port.target) on \(quoted(address)), but the generated "

@@ -19,7 +19,11 @@ struct DriverRule: Rule {
       names.map { (key, "`\($0)` under `\(key)`", context.file[key]?.mapping?[$0]) }
     }
     let drivers = (named + [("logging", "its `logging`", settings["logging"])]).map { ($0, $1, $2?.mapping?["driver"]) }
-    for (key, what, driver) in drivers + [("runtime", "its `runtime`", settings["runtime"])] {
+    let reserved: YAMLNode? = settings["deploy"]?.mapping?["resources"]?.mapping?["reservations"]?.mapping?["devices"]
+    let gpu: YAMLNode? = (settings["gpus"] ?? reserved).map { YAMLNode.string("nvidia").withLocation($0.location) }
+    for (key, what, driver) in drivers + [
+      ("runtime", "its `runtime`", settings["runtime"]), ("runtime", "its GPU", gpu),
+    ] {
       guard let driver, let name = driver.scalar?.text, Self.drivers[key]?.contains(name) == false else { continue }
       if context.cluster.cloudConfigTexts.contains(where: {
         $0.bytewise.contains("docker plugin") || $0.bytewise.contains(name)

@@ -6,8 +6,10 @@ import Text
 import YAML
 
 extension EditedService {
-  /// The commands that the user wrote for the service: in its start command, hooks, health check, variables and scripts.
-  var commands: [(command: ShellCommand, location: SourceRange, isNew: Bool)] {
+  typealias Script = (commands: [ShellCommand], location: SourceRange, isNew: Bool)
+
+  /// The commands that the user wrote for the service: in its start command, hooks, health check, variables and files.
+  var scripts: [Script] {
     let service = result
     let hooks = ["pre_start", "post_start", "pre_stop"].flatMap { service[$0]?.sequence ?? [] }
     let others =
@@ -21,15 +23,14 @@ extension EditedService {
       // Point to the last part, which is the script in `[sh, -c, SCRIPT]`. Generated parts have no source location.
       parts.flatMap(\.leaves).compactMap(\.location).last.map { (parts, $0) }
     }
-    return (written + scripts.map { ([.string($0.text)], $0.location) }).flatMap { parts, location in
+    return (written + scriptFiles.map { ([.string($0.text)], $0.location) }).map { parts, location in
       let script = ComposeFile.resolvingDefaults(YAMLNode.sequence(parts).commandLine)
-      let isNew = !cluster.previousCommands.contains(parts)
-      return ShellCommand.all(in: script, image: image).map { ($0, location, isNew) }
+      return (ShellCommand.all(in: script, image: image), location, !cluster.previousCommands.contains(parts))
     }
   }
 
   /// The service's files and configs that are scripts, or that its command names.
-  private var scripts: [(text: String, location: SourceRange)] {
+  private var scriptFiles: [(text: String, location: SourceRange)] {
     if isBuiltIn && result["configs"] == nil { return [] }
     let command = ServiceRecognition.command(of: result)
     return userFiles.compactMap { file in
@@ -47,7 +48,7 @@ extension EditedService {
   /// Whether the service is probably meant to run once and exit.
   var isJob: Bool {
     if isBuiltIn { return false }
-    if commands.contains(where: \.command.changesKafka) { return true }
+    if scripts.flatMap(\.commands).contains(where: \.changesKafka) { return true }
     if placed != nil { return false }
     let command = ServiceRecognition.command(of: result)
     let nameParts = name.bytewise.replacing("_", with: "-").bytewise.split(separator: "-")

@@ -23,6 +23,8 @@ struct EditedService {
   let edit: ServiceEdit?
   /// The `entrypoint` and `command` that were written for another image.
   let removedCommands: [Mapping.Entry]
+  /// The settings that were written for another machine.
+  let removedSettings: [LocalSettings.Removal]
   let replacementImage: String?
   /// The variables that referred to one of `absentServices`.
   let variablesOfAbsentServices: [Mapping.Entry]

@@ -14,23 +14,24 @@ extension Diagnostic.ID { static let repeatedJob: Self = .init("repeated-job") }
 struct JobRule: Rule {
   func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
     if context.isOnEarlierNode || !context.isEnabled { return }
-    let commands = context.commands
-    let deletions = ShellCommand.deletions(
-      in: commands.map(\.command),
+    let scripts: [EditedService.Script] = context.scripts
+    let deletions: [ShellCommand.Deletion] = ShellCommand.deletions(
+      in: scripts.map(\.commands),
+      directories: DataDirectory.inContainers,
       declaredTopics: context.cluster.topics.lazy.map(\.name.value)
-    )
-    if let (index, data) = deletions.first(where: { commands[$0.index].isNew }) ?? deletions.first {
+    ).filter(\.isCertain)
+    if let deletion = deletions.first(where: { scripts[$0.script].isNew }) ?? deletions.first {
       diagnostics.append(
         Diagnostic(
-          commands[index].isNew ? .error : .warning,
+          scripts[deletion.script].isNew ? .error : .warning,
           .destructiveJob,
-          "service `\(context.name)` deletes \(data), and would run \(schedule(of: context)). Every roll or replacement would lose data",
-          at: commands[index].location,
+          "service `\(context.name)` deletes \(deletion.data), and would run \(schedule(of: context)). Every roll or replacement would lose data",
+          at: scripts[deletion.script].location,
           help:
             "remove the command, and declare the topics under `topics` in the profile. To delete once, use `cluster.sh shell`"
         )
       )
-    } else if let location = commands.first(where: \.command.resetsOffsets)?.location {
+    } else if let location = scripts.first(where: { $0.commands.contains(where: \.resetsOffsets) })?.location {
       diagnostics.warning(
         .repeatedJob,
         "service `\(context.name)` resets consumer offsets, and will run \(schedule(of: context)). Consumers will then skip or repeat records",

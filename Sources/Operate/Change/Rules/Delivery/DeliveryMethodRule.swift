@@ -12,7 +12,16 @@ extension Diagnostic.ID { static let deliveryChanged: Self = .init("delivery-cha
 struct DeliveryMethodRule: ChangeRule, Rule {
   func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     let (gone, new) = (change.removedDeliveryMethods, change.addedDeliveryMethods)
-    if gone.isEmpty, let form = new.first {
+    if let lost: Located<DeliveryMethod> = new.first(where: {
+      change.before.manifest.texts("delivery")?.contains($0.value.rawValue) == true
+    }) {
+      diagnostics.error(
+        .missingEarlierOutput,
+        "\(change.before.directory) lacks the files of `\(lost.value.rawValue)` that the previous render wrote",
+        at: lost.location ?? change.cluster.location,
+        help: "restore them with `git checkout HEAD -- \(change.before.directory)` or from a backup"
+      )
+    } else if gone.isEmpty, let form = new.first {
       diagnostics.error(
         .deliveryChanged,
         "adding `\(form.value.rawValue)` to `delivery` would create a second instance and an empty data volume for every broker "

@@ -28,6 +28,17 @@ struct ZoneRule: ChangeRule {
       return Move(node: node, old: old, new: new)
     }
     guard let first = moves.first else { return .none }
+    if let region: String = Region.ofZone(first.old.text), let other: String = change.cluster.region, other != region {
+      diagnostics.error(
+        .zoneChanged,
+        "the cluster would move to Region `\(other)`, but its data volumes and backups are in `\(region)`",
+        at: first.new.location ?? change.cluster.location,
+        help:
+          "keep the Region: `--allow-zone-change` works only within it. Or launch a second cluster there, and copy the topics (docs/move.md)",
+        notes: [Diagnostic.Note("the previous render set the zone here", at: first.old.location)]
+      )
+      return .none
+    }
     let ids = moves.map(\.node.id)
     let list = ids.map(String.init).joined(separator: ",")
     let refused = moves.filter {

@@ -71,8 +71,9 @@ struct ReleaseRule: ChangeRule {
         .releaseChange,
         "this upgrades \(change.before.directory) from release \(release.version) to \(target.version)",
         at: change.releaseLocation,
-        help: "follow the numbered steps; docs/upgrade.md explains them"
-          + (isFinal ? ". \(UpgradeRoute.noWayBack)" : ""),
+        help: release.kafka == target.kafka
+          ? "a patch release only restarts one broker at a time. It takes no snapshots and needs no finalization; to undo it, set `release` back"
+          : "follow the numbered steps; docs/upgrade.md explains them" + (isFinal ? ". \(UpgradeRoute.noWayBack)" : ""),
         notes: [note]
       )
     }

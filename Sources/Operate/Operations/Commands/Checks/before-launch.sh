@@ -20,6 +20,7 @@ check_capacity() {
   fi
   if [[ $HOSTED_ZONE && (-z $INSTANCES || $name = roll) ]]; then run_check 'hosted zone' check_hosted_zone; fi
   if [ "$(nodes broker address=-)" ]; then run_check DNS check_dns; fi
+  run_check 'Docker range' check_docker_ranges
   for key in $EBS_KEYS; do run_check 'EBS key' check_ebs_key "$key"; done
   if grep . "$scratch/checks" >&2; then pause=20; fi
   if grep -q ^error "$scratch/checks"; then fail "Nothing was launched. Fix the errors above and run $self $name again."; fi
@@ -170,6 +171,22 @@ check_dns() {
     select_rows server all "server!=AmazonProvidedDNS 169.254.169.253 fd00:ec2::253 $resolver" | xargs)
   [ -z "$servers" ] || echo "warning: $vpc uses custom DNS servers ($servers). The brokers resolve each other only if those servers" \
     "forward $PRIVATE_ZONE to the VPC's resolver, $resolver. Add a forwarding rule, or give each node an address in the profile."
+}
+
+# A node routes these ranges to its own bridges. Two CIDR blocks overlap if one contains the other's first address.
+check_docker_ranges() {
+  local level=error blocks range block
+  if [ "$INSTANCES" ]; then level=warning; fi
+  vpc=$(find_vpc)
+  blocks=$(vpc_cidr_blocks "$vpc")
+  for range in $DOCKER_RANGES; do
+    for block in $blocks; do
+      if is_in_blocks "${range%/*}" "$block" || is_in_blocks "${block%/*}" "$range"; then
+        echo "$level: Docker's range $range overlaps $block of $vpc, so the nodes cannot reach hosts there. Change it in" \
+          "network.containers, or in your compose file, and render again."
+      fi
+    done
+  done
 }
 
 # EBS cannot create or attach a volume if its KMS key is unusable (KMS developer guide, "How unusable KMS keys affect data keys").
