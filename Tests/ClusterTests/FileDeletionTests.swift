@@ -25,7 +25,13 @@ import Testing
     "for f in /data/kafka-data/*/*.log; do truncate -s 0 $f; done",
     "ls /data/kafka-data/*/*.log | tail -n 5 | xargs rm",
     "mv /data/kafka-data /srv/old", "rsync -a --delete /srv/empty/ /data/kafka-data/", "tmpwatch 168 /data",
-    "docker exec broker find /var/lib/kafka/data -delete",
+    "docker exec broker find /var/lib/kafka/data -delete", "aws s3 mv /data/kafka-data s3://bucket --recursive",
+    #"find /data/kafka-data -exec ls {} \; -exec rm {} \;"#, #"find /data -name '*.log' -exec echo {} \; -delete"#,
+    "for f in /data/kafka-data/*/*.log; do cat /dev/null > $f; done", "cd /data/kafka-data && ls -t | xargs rm -rf",
+    "FILES=$(find /data/kafka-data -mtime +7); rm -f $FILES", "tar czf /srv/a.tgz --remove-files /data/kafka-data",
+    "DIRS='/var/log /data/kafka-data'; for d in $DIRS; do find $d -name '*.log' -delete; done",
+    "find /data/kafka-data -type f ! -name meta.properties -delete",
+    "find /data/kafka-data -name 'orders-*' -exec rm -r {} +",
     "(crontab -l; echo '0 3 * * * find /data/kafka-data -mtime +7 -delete') | crontab -",
     "echo '0 3 * * * root rm -rf /data/kafka-data/*' > /etc/cron.d/tidy",
     "cat > /etc/logrotate.d/kafka << EOF\n/data/kafka-data/*/*.log {\n  daily\n}\nEOF",
@@ -41,13 +47,17 @@ import Testing
     "find /data -name 'gc*.log' -delete", "find / -xdev -name '*.log' -delete",
     "find /data -maxdepth 1 -type f -delete",
     "find /data/kafka-data -type f | tar -T - -c | gzip > /srv/a.tgz", "gzip -c /data/kafka-data/a-0/0.log > /srv/a",
+    #"rm -rf "$(go env GOCACHE)"/*"#, "cd /data/kafka-data && rsync -a --delete . backup@10.0.0.5:/srv/kafka",
+    "find /data -maxdepth 1 -name '*.log' -delete", "find / -xtype l -delete", "date >> /data/kafka-data/a-0/0.log",
+    "date > /data/kafka-data/a.log",
     "mv /srv/a /data/", "mv -t /data /srv/a", "rsync -a --delete /data/kafka-data/ /srv/copy/",
     "echo 'never rm -rf /data/kafka-data'", "grep -r 'rm -rf' /data", "aws s3 rm --recursive s3://bucket/data",
   ])
   func `a command that spares them is accepted`(command: String) { #expect(diagnostics(commands: [command]) == []) }
 
   @Test(arguments: [
-    "docker exec app rm -rf /data/*", "find /data -name 'core*' -delete", "rm /data/*/*.log",
+    "docker exec app rm -rf /data/*", "find /data -name 'heapdump-*' -delete", "find / -nouser -delete",
+    "rm /data/*/*.log",
     "find /data -path /data/kafka-data -prune -o -name '*.log' -delete",
   ])
   func `a guess is a note`(command: String) { #expect(diagnostics(commands: [command]) == ["note"]) }

@@ -45,6 +45,13 @@ package enum ComposeFile {
     let known = Set((services.entries + own.mapping.entries).map(\.key))
     let dropped = known.subtracting(kept.map(\.entry.key))
     let awaited = awaitedServices(in: services)
+    let brokerNetworks: [String] = names(in: services[Service.broker.name]?.mapping?["networks"]).map(\.name)
+    let localSettings: LocalSettings = LocalSettings(
+      node: node,
+      cluster: cluster,
+      services: known,
+      brokerNetworks: Set(brokerNetworks + ["default"])
+    )
     var edited = Mapping()
     for (entry, placed) in kept {
       guard var service = entry.value.mapping else {
@@ -66,7 +73,7 @@ package enum ComposeFile {
       let removals: [LocalSettings.Removal] =
         upstream == nil
         ? []
-        : LocalSettings(node: node, cluster: cluster, services: known).remove(from: &service, isBuiltIn: placed != nil)
+        : localSettings.remove(from: &service, isBuiltIn: placed != nil)
       let beforeSettings = service
       bindPortsToLocalhost(of: &service)
       let edit = placed.map { ServiceEdit($0, on: node, in: cluster, beside: hosts) }

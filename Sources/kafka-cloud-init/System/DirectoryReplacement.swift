@@ -203,7 +203,9 @@ final class DirectoryReplacement {
         if !replacing && inside?.isEmpty == true { continue }
         if unsafe rename("\(staging)/\(path)", "\(directory)/\(path)") != 0 && inside?.isEmpty != true {
           hasBegun = false
-          throw FileError("move your file back from", "\(staging)/\(path)")
+          var error: FileError = FileError("move your file back from", "\(staging)/\(path)")
+          error.help = "move it to \(directory) with `sudo mv`, and run the command again"
+          throw error
         }
       } else if replacing {
         _ = exchange("\(staging)/\(path)", "\(directory)/\(path)")

@@ -14,7 +14,7 @@ import Testing
     #expect(outcome.errors.contains(/warning: .*\[container-range\]/), "\(outcome)")
   }
 
-  @Test(arguments: [("/data/kafka-data", 1), ("/var/lib/kafka/data", 0)])
+  @Test(arguments: [("/data/kafka-data", 1), ("/var/lib/kafka/data", 0), ("/data/kafka-data/0.log", 0)])
   func `a deletion is kept only if it misses the volume`(path: String, status: Int32) throws {
     let cluster = try StagedCluster(["nodes": StagedCluster.one, "cloud_config": "{runcmd: [rm -rf /srv/old]}"])
     // As an earlier version would have written it, so that it doesn't count as edited.

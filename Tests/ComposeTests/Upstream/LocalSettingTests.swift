@@ -80,6 +80,12 @@ import YAML
     )
   }
 
+  @Test(arguments: [("", ["back", "default"]), ("networks: [back]", ["back"])])
+  func `another service that names the broker shares a network with it`(broker: String, networks: [String]) throws {
+    let app = "  app: {image: 'a:1', networks: [back], command: -b broker:29092}\nnetworks: {back: }"
+    #expect(try Self.file(broker, app).list("app", "networks") == networks)
+  }
+
   @Test func `a controller that waits for the broker forms no cycle`() throws {
     let controller =
       "  controller: {image: 'confluentinc/cp-kafka:8.3.2', environment: {KAFKA_PROCESS_ROLES: controller}, depends_on: [broker]}"
@@ -91,6 +97,7 @@ import YAML
     ("«cpus»: 6", "", ExpectedDiagnostic.note("nodes-own-setting")),
     ("sysctls: {«vm.swappiness»: 1}", "", .warning("replaced-setting")),
     ("extra_hosts: [«controller=127.0.0.1»]", "", .warning("broker-cut-off")),
+    ("networks: {default: {«ipv4_address»: 10.9.0.5}}", "", .error("refused-by-compose")),
     ("gpus: «all»", "", .warning("not-on-node")),
     ("", "networks: {default: {«internal»: true}}", .warning("replaced-setting")),
     ("", "networks: {default: {ipam: {config: [{subnet: «172.16.0.0/12»}]}}}", .error("container-range")),

@@ -318,7 +318,8 @@ import YAML
     _ line: String,
     _ networks: String
   ) throws {
-    let file = try composed(Self.small, upstream: Self.upstream(broker: line, top: "networks: {front: , back: }"))
+    let top = "networks: {front: {ipam: {config: [{subnet: 172.16.0.0/24}]}}, back: }"
+    let file = try composed(Self.small, upstream: Self.upstream(broker: line, top: top))
     #expect(file.yaml.contains("    networks: \(networks)\n"))
   }
 

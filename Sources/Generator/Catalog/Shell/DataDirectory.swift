@@ -8,9 +8,12 @@ package struct DataDirectory: Sendable {
     case above(levels: Int)
     /// The path is in the directory, and may name records.
     case within
-    /// A wildcard matches the directory, but the rest of the path has the wrong depth for records.
-    case perhapsWithin
+    /// The path names log files directly in the directory, although segments are one level deeper.
+    case tooShallow(isByWildcard: Bool)
   }
+
+  /// The name of a partition's first segment.
+  static let segmentName: Substring = "00000000000000000000.log"
 
   private let names: [Substring]
   /// The number of `names` in the mount point; nil in a container, whose other directories have nothing to do with Kafka.
@@ -27,7 +30,7 @@ package struct DataDirectory: Sendable {
   }
 
   var depth: Int { names.count }
-  var path: String { "/" + names.joined(separator: "/") }
+  package var path: String { "/" + names.joined(separator: "/") }
 
   /// Nil if the absolute path names none of the directory's records.
   func relation(of path: String) -> Relation? {
@@ -41,13 +44,13 @@ package struct DataDirectory: Sendable {
     guard inner.first != "lost+found", Self.mayHoldRecords(last) else { return nil }
     // A segment is in its partition's directory.
     let isTooShallow: Bool = inner.count == 1 && last.bytewise.hasSuffix(".log")
-    return isTooShallow && parts[names.count - 1] == "*" ? .perhapsWithin : .within
+    return isTooShallow ? .tooShallow(isByWildcard: parts[names.count - 1] == "*") : .within
   }
 
   /// Whether a wildcard pattern may match a partition's directory, a log segment, or a snapshot of the metadata.
   static func mayHoldRecords(_ pattern: Substring) -> Bool {
     let samples: [Substring] = [
-      "00000000000000000000.log", "00000000000000000000-0000000000.checkpoint", "log.100000001", "snapshot.100000000",
+      segmentName, "00000000000000000000-0000000000.checkpoint", "log.100000001", "snapshot.100000000",
     ]
     if samples.contains(where: { glob(pattern, matches: $0) }) { return true }
     // Any topic may exist, and the name of a partition's directory ends in its number.

@@ -9,11 +9,19 @@ struct DeletedFiles {
   var staysOnFileSystem: Bool = false
   /// False if a filter may spare the records.
   var isCertain: Bool = true
+  /// Whether a filter selects names that could be a topic's, but outside Kafka's directories are more likely those of other files.
+  var needsDataDirectory: Bool = false
 
   private static let removers: Set<String> = ["rm", "unlink", "shred", "truncate"]
   private static let recursiveRemovers: Set<String> = ["mv", "tmpwatch", "tmpreaper"]
   /// These replace a file, unless an option keeps it.
   private static let compressors: Set<String> = ["gzip", "bzip2", "xz"]
+  /// The options of `find` that don't spare an old segment.
+  private static let harmlessTests: Set<String> = [
+    "-H", "-L", "-P", "-amin", "-atime", "-cmin", "-ctime", "-daystart", "-delete", "-depth", "-ls", "-maxdepth",
+    "-mindepth",
+    "-mmin", "-mount", "-mtime", "-not", "-o", "-print", "-print0", "-size", "-type", "-xdev",
+  ]
 
   /// What a command deletes, or a line of the configuration `file`.
   static func all(ofCommand words: [String], in file: String) -> [DeletedFiles] {
@@ -29,6 +37,7 @@ struct DeletedFiles {
       let destination: [String] = words.contains { $0.bytewise.hasPrefix("--del") } ? paths.suffix(1) : []
       return (words.has("--remove-source-files") ? paths.dropLast() : destination).map { DeletedFiles(path: $0) }
     }
+    if words.has("--remove-files") { return arguments(of: "tar")?.operands.map { DeletedFiles(path: $0) } ?? [] }
     let remover: Int? = programs.indices.first { isRemover(at: $0, of: programs) }
     if let filters: [String] = arguments(of: "find") {
       // The files reach the remover through an option, a pipe, or a command substitution.
@@ -42,31 +51,45 @@ struct DeletedFiles {
       recursiveRemovers.contains(programs[remover]) || rest.contains(where: Pattern("^(-[a-z]*r|--recursive)").matches)
     var paths: [String] = rest.operands
     if programs[remover] == "mv" { paths = rest.has("-t") ? Array(paths.dropFirst()) : paths.dropLast() }
-    if words.has("xargs") { paths += arguments(of: "ls")?.operands ?? [] }
+    if words.has("xargs"), let listed: [String] = arguments(of: "ls")?.operands {
+      paths += listed.isEmpty ? ["*"] : listed
+    }
     return paths.map { DeletedFiles(path: $0, reach: isRecursive ? .max : 0, isCertain: !words.has("grep")) }
+  }
+
+  /// The log files that a command empties with `>`.
+  static func overwritten(by words: [String]) -> [DeletedFiles] {
+    (words.after(">") ?? []).prefix(1).filter { $0.bytewise.hasSuffix(".log") || $0.bytewise.hasSuffix("*") }.map {
+      DeletedFiles(path: $0, reach: 0)
+    }
   }
 
   private static func isRemover(at index: Int, of programs: [String]) -> Bool {
     // `docker rm` and `aws s3 rm` delete no file.
-    if index > 0, ["docker", "s3", "git"].contains(programs[index - 1]) { return false }
+    if index > 0, ["docker", "s3", "git"].contains(programs[index - 1]), programs[index] == "rm" { return false }
     if compressors.contains(programs[index]) { return !Array(programs[index...].prefix(4)).has("-c", "-k", "-t") }
     return removers.contains(programs[index]) || recursiveRemovers.contains(programs[index])
   }
 
   /// The files that `find` selects with these arguments (find(1)).
   static func found(_ arguments: [String]) -> [DeletedFiles] {
-    func values(of options: String...) -> [String] {
-      zip(arguments, arguments.dropFirst()).filter { options.contains($0.0) }.map(\.1)
+    let tests: [String] = arguments.prefix { !["-exec", "-execdir", "|"].contains($0) }
+    var (names, isCertain): ([String], Bool) = ([], !arguments.has("grep"))
+    for (index, word) in tests.enumerated() where word.bytewise.hasPrefix("-") {
+      let isNegated: Bool = index > 0 && ["!", "-not"].contains(tests[index - 1])
+      if ["-name", "-iname"].contains(word), let name: String = tests.dropFirst(index + 1).first {
+        if !isNegated { names.append(name) } else if DataDirectory.mayHoldRecords(name[...]) { isCertain = false }
+      } else if !harmlessTests.contains(word), Int(word) == nil {
+        isCertain = false
+      }
     }
-    let isNegated: Bool = arguments.has("!", "-not", "-prune")
-    let names: [String] = values(of: "-name", "-iname")
     let wanted: [String] = names.filter { DataDirectory.mayHoldRecords($0[...]) }
-    if !names.isEmpty && wanted.isEmpty && !isNegated { return [] }
-    // A pattern such as `core*` could be the start of a topic's name, but more likely selects other files.
-    let isPrefix: Bool = !wanted.isEmpty && wanted.allSatisfy(Pattern("^[a-z_]+[*]$").matches)
-    let hasFilter: Bool = arguments.has("-path", "-ipath", "-regex", "-iregex", "-empty", "grep")
+    let type: String? = tests.after("-type", "-xtype")?.first
+    if !names.isEmpty && wanted.isEmpty && !tests.has("-prune") || !["f", "d", nil].contains(type) { return [] }
+    let selectsSegments: Bool = wanted.contains { glob($0[...], matches: DataDirectory.segmentName) }
     // A directory at the greatest depth would be removed with all its files.
-    let depth: Int? = values(of: "-type") == ["f"] ? values(of: "-maxdepth").first.flatMap { Int($0) } : nil
+    let selectsOnlyFiles: Bool = type == "f" || !wanted.isEmpty && wanted.allSatisfy { $0.bytewise.hasSuffix(".log") }
+    let depth: Int? = selectsOnlyFiles ? tests.after("-maxdepth")?.first.flatMap { Int($0) } : nil
     let paths: [String] = arguments.drop(while: ["-H", "-L", "-P"].contains).prefix {
       !$0.bytewise.hasPrefix("-") && !["!", "|"].contains($0)
     }
@@ -76,7 +99,8 @@ struct DeletedFiles {
         path: $0,
         reach: depth ?? .max,
         staysOnFileSystem: staysOnFileSystem,
-        isCertain: !isNegated && !hasFilter && !isPrefix
+        isCertain: isCertain,
+        needsDataDirectory: !names.isEmpty && !selectsSegments
       )
     }
   }

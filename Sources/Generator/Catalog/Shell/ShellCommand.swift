@@ -18,6 +18,8 @@ package struct ShellCommand {
   private let script: Script
   /// The file that the command's text is written to, instead of being run.
   package let file: String?
+  /// The file that holds the command, if that runs only when something calls it.
+  private let source: String?
 
   /// What a script does with several commands, or with a statement that spans several lines.
   private struct Script {
@@ -42,11 +44,11 @@ package struct ShellCommand {
   ///
   /// `file` is the script's path, if it runs only when something calls it.
   package static func all(in script: String, image: String = "", file: String? = nil) -> [ShellCommand] {
-    let sections = ShellSection.all(in: script).map { (file: $0.file ?? file, commands: commands(in: $0.text)) }
+    let sections = ShellSection.all(in: script).map { (file: $0.file, commands: commands(in: $0.text)) }
     let name = ImageReference(image).name
     let whole = Script(words: sections.flatMap(\.commands).flatMap(words(of:)), image: name)
-    return sections.flatMap { file, commands in
-      commands.compactMap { ShellCommand($0, in: whole, image: name, file: file) }
+    return sections.flatMap { written, commands in
+      commands.compactMap { ShellCommand($0, in: whole, image: name, file: written ?? file, source: file) }
     }
   }
 
@@ -62,7 +64,8 @@ package struct ShellCommand {
         lines.append(String(line))
       }
     }
-    return lines.flatMap {
+    // An escaped `;` only ends the command of `find -exec`.
+    return lines.map { $0.bytewise.replacing("\\;", with: "+").bytewise.replacing(" ';'", with: " +") }.flatMap {
       $0.bytewise.replacing("&&", with: ";").bytewise.replacing("||", with: ";").bytewise.split(separator: ";")
     }
   }
@@ -84,10 +87,11 @@ package struct ShellCommand {
     text.lowercased().utf8.split { " \t\r\"'`\\()[]{},=|&".utf8.contains($0) }.map { String(Substring($0)) }
   }
 
-  private init?(_ text: Substring, in script: Script, image: String, file: String?) {
+  private init?(_ text: Substring, in script: Script, image: String, file: String?, source: String?) {
     self.text = String(text)
     self.script = script
     self.file = file?.lowercased()
+    self.source = source?.lowercased()
     let all = Self.words(of: text)
     // Skip the `delete` of `cleanup.policy=compact,delete`.
     words = zip([""] + all, all).filter { $1 != "delete" || !($0.bytewise.hasSuffix("policy") || $0 == "compact") }.map
@@ -156,7 +160,10 @@ package struct ShellCommand {
     }
     for topic in declaredTopics { lastCreations[topic.lowercased()] = nil }
     return found.compactMap { index, deletion in
-      if let file: String = commands[index].file { return isRun(file) ? deletion : nil }
+      let isRedirection: Bool = deletion?.files?.isRedirection == true
+      if let file: String = isRedirection ? commands[index].source : commands[index].file {
+        return isRun(file) ? deletion : nil
+      }
       let isKept: Bool = commands[index].topic.flatMap { lastCreations[$0] } ?? .max >= index
       return deletion?.data == "records" || isKept ? deletion : nil
     }

@@ -10,9 +10,10 @@ struct ShellState {
   /// The words of a command, without quotes, and with known variables and a list in braces expanded.
   func words(in text: String) -> [String] {
     let unquoted: String = String(decoding: text.utf8.filter { !"\"'\\".utf8.contains($0) }, as: UTF8.self)
-    // The `$` of a command substitution stays in its word, which is then no known path.
+    // The `$` of a command substitution stays in the words around it, which are then no known paths.
     let plain: String = unquoted.bytewise.split(separator: "`", omittingEmptySubsequences: false).enumerated()
-      .map { $0.isMultiple(of: 2) ? String($1) : "$(\($1))" }.joined().bytewise.replacing("|", with: " | ")
+      .map { $0.isMultiple(of: 2) ? String($1) : "$(\($1))" }.joined().bytewise.replacing(")/", with: " $/")
+      .bytewise.replacing("|", with: " | ").bytewise.replacing(">", with: " > ").bytewise.replacing(">  >", with: ">>")
     return expanded(plain).utf8.split { " \t\r()&".utf8.contains($0) }.map(Substring.init).flatMap { word -> [String] in
       // The command of a systemd unit follows its key directly.
       if word.bytewise.hasPrefix("Exec") { return word.bytewise.split(separator: "=", maxSplits: 1).map(String.init) }
@@ -25,16 +26,25 @@ struct ShellState {
     }
   }
 
-  /// Nil if the path depends on something unknown.
+  /// Nil if the path depends on something unknown, or is on another host.
   func absolute(_ path: String) -> String? {
     if path.bytewise.hasPrefix("/") { return path }
-    return path.utf8.first.map("$~".utf8.contains) == false ? variables["PWD"].map { "\($0)/\(path)" } : nil
+    let isRemote: Bool = path.prefix(before: "/").bytewise.contains(":")
+    return path.utf8.first.map("$~".utf8.contains) == false && !isRemote
+      ? variables["PWD"].map { "\($0)/\(path)" } : nil
   }
 
   mutating func follow(_ words: [String]) {
-    for word in words {
+    for (index, word) in words.enumerated() {
       let name: Substring = Self.name(startingIn: word[...])
-      if !name.isEmpty, let value: Substring = word.removingPrefix("\(name)=") { set(name, to: String(value)) }
+      if !name.isEmpty, let value: Substring = word.removingPrefix("\(name)=") {
+        // The quotes around a list of paths are gone.
+        let others: ArraySlice<String> = words[(index + 1)...].prefix(16).prefix { $0.bytewise.hasPrefix("/") }
+        set(
+          name,
+          to: ([String(value)] + (index + others.count + 1 == words.count ? others : [])).joined(separator: " ")
+        )
+      }
     }
     if let arguments: [String] = words.after("cd", "pushd", "popd") {
       set("PWD", to: arguments.operands.first.flatMap(absolute))

@@ -29,10 +29,12 @@ struct LocalSettings {
   let cluster: Cluster
   /// The names of all services.
   let services: Set<String>
+  /// The networks that the broker joins.
+  let brokerNetworks: Set<String>
 
   func remove(from service: inout Mapping, isBuiltIn: Bool) -> [Removal] {
     removeCPUs(from: &service) + removeKernelSettings(from: &service) + removeNameResolution(from: &service)
-      + (isBuiltIn ? [] : removeDefaultBridge(from: &service))
+      + (isBuiltIn ? [] : joinNetwork(of: &service))
   }
 
   /// Docker refuses such a container (`verifyPlatformContainerResources` in github.com/moby/moby).
@@ -115,12 +117,18 @@ struct LocalSettings {
   }
 
   /// Moves a third-party service to the network of the services that it names.
-  private func removeDefaultBridge(from service: inout Mapping) -> [Removal] {
-    guard ["bridge", "default"].contains(service["network_mode"]?.scalar?.text) else { return [] }
+  private func joinNetwork(of service: inout Mapping) -> [Removal] {
     let texts: [String] = ["environment", "command", "entrypoint"].flatMap { service[$0]?.leaves ?? [] }.compactMap {
       $0.scalar?.text.bytewise.replacing("=", with: " ")
     }
-    guard service["links"] != nil || texts.contains(where: { ComposeFile.names(services, in: $0) }) else { return [] }
+    if let networks: YAMLNode = service["networks"], brokerNetworks.isDisjoint(with: networks.namedItems.map(\.key)),
+      texts.contains(where: { ComposeFile.names([Service.broker.name], in: $0) })
+    {
+      service.joinDefaultNetwork()
+    }
+    guard ["bridge", "default"].contains(service["network_mode"]?.scalar?.text),
+      service["links"] != nil || texts.contains(where: { ComposeFile.names(services, in: $0) })
+    else { return [] }
     return service.remove(
       [["network_mode"]],
       because: "the names of other services don't resolve on Docker's default bridge"

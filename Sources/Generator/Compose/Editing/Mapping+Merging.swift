@@ -21,6 +21,12 @@ extension Mapping {
     merge(self["depends_on"]?.mapping == nil ? names : entries, into: "depends_on")
   }
 
+  /// Adds the default network to `networks`; without that key, a service is in it already.
+  mutating func joinDefaultNetwork() {
+    guard let networks: YAMLNode = self["networks"], networks.scalar == nil else { return }
+    merge(networks.mapping == nil ? ["default"] : ["default": .null], into: "networks")
+  }
+
   /// Removes the items or entries whose names match, and the key if none is left.
   ///
   /// - Returns: the removed ones, with their locations.

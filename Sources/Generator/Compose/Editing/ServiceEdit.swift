@@ -145,13 +145,7 @@ struct ServiceEdit {
     if facts.service.isCustom { return }
     // With any mode, such as `host` or `bridge`, the names of the other services don't resolve.
     service["network_mode"] = nil
-    guard let networks = service["networks"] else { return }
-    if var named = networks.mapping, named["default"] == nil {
-      named["default"] = .null
-      service["networks"] = networks.withContent(.mapping(named))
-    } else if let items = networks.sequence, !items.contains(where: { $0.scalar?.text == "default" }) {
-      service["networks"] = networks.withContent(.sequence(items + ["default"]))
-    }
+    service.joinDefaultNetwork()
   }
 
   /// Removes `tmpfs` mounts that collide with a volume.

@@ -33,17 +33,20 @@ struct BootCommandRule: Rule {
       let found: (line: UserText.Line, node: YAMLNode)? = lines[deletion.script]?[deletion.command.words]
       let node: YAMLNode = found?.node ?? script.nodes[0]
       // A running cluster keeps a command, unless that is certain to delete the files of its next instance.
-      let hitsVolume: Bool = deletion.files?.isOnNode == true && !(script.isEarly && deletion.command.file == nil)
+      let hitsVolume: Bool = deletion.files?.reachesRecords == true && !(script.isEarly && deletion.command.file == nil)
       let isKept: Bool = !hitsVolume && cluster.previousCommands.contains([node])
       diagnostics.append(
         Diagnostic(
           deletion.isCertain ? (isKept ? .warning : .error) : .note,
           .destructiveJob,
-          "a command in `cloud_config` \(deletion.isCertain ? "deletes" : "may delete") \(deletion.data), and would run again on every new instance",
+          deletion.files.map {
+            "this line \(deletion.isCertain ? "deletes" : "may delete") Kafka's records in \($0.directory.path), on every node and every new instance"
+          }
+            ?? "a command in `cloud_config` deletes \(deletion.data), and would run again on every new instance",
           at: node.commandLine.bytewise.contains("\n") ? found?.line.location ?? node.location : node.location,
           help: deletion.files == nil
             ? "remove the command, and declare the topics under `topics`. To delete once, use `cluster.sh shell`"
-            : "remove it, or keep it out of \(cluster.data.mount.value): Kafka's .log files are the records. To free space, lower `log.retention.hours` under `broker`"
+            : "remove it, or limit it to paths outside \(formattedList(directories.map(\.path))). To free space, lower `log.retention.hours` under `broker`"
         )
       )
     }

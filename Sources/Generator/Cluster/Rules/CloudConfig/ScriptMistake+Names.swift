@@ -11,7 +11,7 @@ extension ScriptMistake {
   /// A private server is accepted, because a company's resolver may forward the zone.
   static func publicResolver(in cluster: Cluster) -> ScriptMistake {
     // The settings of resolv.conf(5), resolved.conf(5), dhclient.conf(5), resolvectl(1) and dockerd.
-    let setting: Pattern = Pattern("nameserver |(^|[\"' n]|--)DNS[= ]|domain-name-servers ")
+    let setting: Pattern = Pattern("nameserver |(^|[\"' n/]|--)DNS[= ]|domain-name-servers ")
     let appends: Pattern = Pattern("(>>|tee -a) *[^ ]*/resolv[.]conf")
     let file: Pattern = Pattern("resolv|dhclient|dockerd")
     return ScriptMistake(

@@ -1,5 +1,6 @@
 import Cluster
 import Diagnostics
+import Services
 import Text
 import YAML
 
@@ -10,11 +11,12 @@ struct NetworkRule: Rule {
   func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
     let (file, cluster) = (context.file, context.cluster)
     checkNetworkCount(of: file, in: cluster, into: &diagnostics)
+    checkFixedAddresses(in: context, into: &diagnostics)
     for (network, subnet, block) in ComposeFile.subnets(in: file) where subnet.location != nil {
       cluster.network.checkOverlap(
         of: Located(block, at: subnet.location),
         subject: "the subnet of network `\(network)`",
-        remedy: "remove `ipam`",
+        remedy: "remove `ipam` and each `ipv4_address`",
         isRunning: cluster.previousCommands.contains([subnet]),
         into: &diagnostics
       )
@@ -25,9 +27,31 @@ struct NetworkRule: Rule {
           .containerRange,
           "the subnet of network `\(network)` overlaps Docker's own bridge (`\(cluster.network.containers.bridge)`), so Docker won't create it",
           at: subnet.location,
-          help: "choose another range, or remove `ipam`"
+          help: "choose another range, or remove `ipam` and each `ipv4_address`"
         )
       )
+    }
+  }
+
+  /// Docker accepts an address only in a subnet that the user has chosen (`validateEndpointSettings` in github.com/moby/moby).
+  private func checkFixedAddresses(in context: EditedFile, into diagnostics: inout DiagnosticCollector) {
+    guard context.hasUpstream else { return }
+    let withSubnet: Set<String> = Set(ComposeFile.subnets(in: context.file).map(\.network))
+    for service in context.services.entries {
+      for network in service.value.mapping?["networks"]?.mapping?.entries ?? [] where !withSubnet.contains(network.key)
+      {
+        guard let address: Mapping.Entry = network.value.mapping?.entry("ipv4_address") else { continue }
+        diagnostics.append(
+          Diagnostic(
+            context.cluster.previousCommands.contains([address.value]) && service.key != Service.broker.name
+              ? .warning : .error,
+            .refusedByCompose,
+            "service `\(service.key)` has a fixed address in network `\(network.key)`, which has no subnet",
+            at: address.keyLocation,
+            help: "remove `ipv4_address`, and refer to the service by its name"
+          )
+        )
+      }
     }
   }
 

@@ -23,8 +23,13 @@ struct LocalSettingRule: Rule {
       )
     }
     for host in service["extra_hosts"]?.namedItems ?? [] {
-      if context.isBuiltIn, cluster.placement(ofName: host.key)?.runs(on: context.node) == true {
-        report(.warning, "resolves `\(host.key)` to a fixed address, instead of to that service", at: host.keyLocation)
+      if cluster.placement(ofName: host.key)?.runs(on: context.node) == true {
+        // Another service may mean a host of that name.
+        report(
+          context.isBuiltIn ? .warning : .note,
+          "resolves `\(host.key)` to a fixed address, instead of to that service",
+          at: host.keyLocation
+        )
       } else if cluster.nodes.count > 1, cluster.isHostName(host.key) {
         report(
           .note,
