@@ -22,7 +22,7 @@ import Testing
     let lines = try Scratch().shell(
       "cd '\(Scratch.checkout.path)/Sources/Generator/Bootstrap' && grep -rh '# with' Steps Units"
     ).output
-    let names = lines.split(separator: "\n").compactMap { ShellSource.directive(in: $0)?.part }
+    let names = lines.split(separator: "\n").compactMap { $0.firstMatch(of: #/ # with (.*)/#).map { String($0.1) } }
     #expect(!names.isEmpty && Set(names).subtracting(BootPart.all.map(\.name)) == [])
   }
 }

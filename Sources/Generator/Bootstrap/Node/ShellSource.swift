@@ -9,19 +9,24 @@ enum ShellSource {
   ///
   /// A trailing `# with NAME` is a directive, not a comment: its line needs the part NAME.sh. `StepTableTests` rejects other names.
   static func selectingLines(of text: String, for names: Set<String>) -> String {
-    // Searching for a rare first byte is much faster.
-    if !text.bytewise.contains(condition.dropFirst()) { return text }
-    return text.bytewise.split(separator: "\n", omittingEmptySubsequences: false).compactMap { line in
-      guard let (code, part) = directive(in: line) else { return line }
-      return names.contains(part) ? code : nil
-    }.joined(separator: "\n")
-  }
-
-  /// Splits a line that ends in `# with NAME`.
-  static func directive(in line: Substring) -> (code: Substring, part: String)? {
-    guard line.bytewise.contains(condition.dropFirst()) else { return nil }
-    let pieces = line.bytewise.split(separator: condition, maxSplits: 1, omittingEmptySubsequences: false)
-    return pieces.count == 2 ? (pieces[0], String(pieces[1])) : nil
+    // Searching for a rare first byte is much faster than splitting every line.
+    let marker: Substring = condition.dropFirst()
+    let pieces: [Substring] = text.bytewise.split(separator: marker, omittingEmptySubsequences: false)
+    if pieces.count < 2 { return text }
+    var selected: [UInt8] = Array(pieces[0].utf8)
+    for piece in pieces.dropFirst() {
+      let name: Substring = piece.prefix(before: "\n")
+      if selected.last != condition.utf8.first {
+        selected += Array(marker.utf8) + piece.utf8
+      } else if names.contains(String(name)) {
+        selected.removeLast()
+        selected += piece.utf8.dropFirst(name.utf8.count)
+      } else {
+        selected.removeSubrange((selected.lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0)...)
+        selected += piece.utf8.dropFirst(name.utf8.count + 1)
+      }
+    }
+    return String(decoding: selected, as: UTF8.self)
   }
 
   /// Removes comments and blank lines, as `grep -Ev '^ *(#|$)'` does.

@@ -15,11 +15,11 @@ extension Cluster {
   /// Whether the VPC reaches a port without a login only because it did before.
   package var inheritsVPCAccess: Bool {
     guard network.clients.isEmpty, createsSecurityGroup else { return false }
-    return clientPorts.filter { !$0.hasLogin }.contains { port in
-      switch inheritance.vpcAccess {
-      case .allPorts: true
-      case .ports(let ranges): ranges.contains { $0.contains(port.port) }
-      }
+    // Most clusters inherit nothing, and need no list of their ports.
+    return switch inheritance.vpcAccess {
+    case .allPorts: clientPorts.contains { !$0.hasLogin }
+    case .ports(let ranges):
+      ranges.contains { range in clientPorts.contains { !$0.hasLogin && range.contains($0.port) } }
     }
   }
 
@@ -29,7 +29,7 @@ extension Cluster {
   package var portOfUnnamedClients: Int? {
     guard network.clients.isEmpty else { return nil }
     let listeners: [Listener] = [externalClientListener] + clientListeners
-    return listeners.map(\.port.value).first { port in clientPorts.contains { $0.port == port && !$0.hasLogin } }
+    return listeners.map(\.port.value).first(where: clientPorts.filter { !$0.hasLogin }.map(\.port).contains)
   }
 
   /// Whether the files admit no application to Kafka without a login, and leave it to the deployment to keep those that run.
