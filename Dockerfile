@@ -1,4 +1,4 @@
-# An image that contains only the program: docker run --rm -v "$PWD:/work" kafka-cloud-init render dev
+# The program, and the tools that it runs for cluster.sh. Scripts/run-in-docker starts it.
 ARG SWIFT=6.3
 FROM swift:${SWIFT}-bookworm AS build
 RUN apt-get update -q \
@@ -8,7 +8,11 @@ COPY . .
 ARG TARGETARCH
 RUN make build && mkdir -p "/$TARGETARCH/" && strip -o "/$TARGETARCH/kafka-cloud-init" .build/release/kafka-cloud-init
 
-FROM scratch
+FROM debian:trixie-slim
+# SSH refuses a user without an account, which libnss-unknown provides for any user id.
+RUN apt-get update -q \
+    && apt-get install -q -y --no-install-recommends awscli ca-certificates libnss-unknown openssh-client openssl \
+    && rm -rf /var/lib/apt/lists/*
 # A release replaces the build stage with a directory that has the tested executable of each architecture.
 ARG TARGETARCH
 COPY --from=build /${TARGETARCH}/kafka-cloud-init /kafka-cloud-init

@@ -10,8 +10,8 @@ plain := .build/debug/kafka-cloud-init
 program := .build/release/kafka-cloud-init
 # The executable that users get: the release build, stripped, and unpacked from the archive of `make dist`.
 unpacked := .build/unpacked/bin/kafka-cloud-init
-# A static executable runs on any Linux distribution of the same architecture.
-static := $(if $(filter Linux,$(shell uname -s)),-Xswiftc -static-executable)
+# A static executable runs on any Linux distribution of the same architecture. On macOS, the libraries are Homebrew's.
+linking = $(if $(filter Darwin,$(shell uname -s)),-Xcc -I$(shell brew --prefix)/include -Xlinker -L$(shell brew --prefix)/lib,-Xswiftc -static-executable)
 
 profiles := $(basename $(notdir $(wildcard profiles/*.yaml)))
 
@@ -127,15 +127,15 @@ test-build: ## build the debug executable and the tests
 build: ## build the release executable and its manual page
 	Scripts/install-packages build
 	Scripts/write-commit
-	swift build -c release -debug-info-format none $(static) --product kafka-cloud-init
+	swift build -c release -debug-info-format none $(linking) --product kafka-cloud-init
 	$(program) completion --manual-page > .build/kafka-cloud-init.1
 
 install: build ## install the program, its manual page, its completion scripts and docs/ under PREFIX (/usr/local)
-	install -D $(program) $(DESTDIR)$(PREFIX)/bin/kafka-cloud-init
-	install -D -m 644 .build/kafka-cloud-init.1 $(share)/man/man1/kafka-cloud-init.1
-	install -D -m 644 -t $(share)/doc/kafka-cloud-init/docs docs/*.md
+	install -d $(DESTDIR)$(PREFIX)/bin $(addprefix $(share)/,man/man1 doc/kafka-cloud-init/docs bash-completion/completions zsh/site-functions fish/vendor_completions.d)
+	install $(program) $(DESTDIR)$(PREFIX)/bin
+	install -m 644 .build/kafka-cloud-init.1 $(share)/man/man1
+	install -m 644 docs/*.md $(share)/doc/kafka-cloud-init/docs
 	install -m 644 SECURITY.md $(share)/doc/kafka-cloud-init
-	install -d $(share)/bash-completion/completions $(share)/zsh/site-functions $(share)/fish/vendor_completions.d
 	$(program) completion bash > $(share)/bash-completion/completions/kafka-cloud-init
 	$(program) completion zsh > $(share)/zsh/site-functions/_kafka-cloud-init
 	$(program) completion fish > $(share)/fish/vendor_completions.d/kafka-cloud-init.fish

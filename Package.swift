@@ -25,6 +25,8 @@ let bootstrap: [Target.Dependency] = compose + ["Bootstrap"]
 let delivery: [Target.Dependency] = bootstrap + ["Delivery"]
 let state: [Target.Dependency] = delivery + ["Operations", "State"]
 let rendering: [Target.Dependency] = state + ["Change", "Pages", "Rendering"]
+/// The operator knows a cluster only by its stored description.
+let operating: [Target.Dependency] = facts + ["Platform", "Profile", "Bootstrap", "Operations", "State", "AWS"]
 
 let package = Package(
   name: "kafka-cloud-init",
@@ -57,6 +59,7 @@ let package = Package(
     .target(name: "Diagnostics", dependencies: ["Text"], path: "Sources/Support/Diagnostics"),
     .target(name: "YAML", dependencies: text + ["CLibYAML"], path: "Sources/Support/YAML"),
     .target(name: "Arguments", dependencies: text, path: "Sources/Support/Arguments"),
+    .target(name: "Platform", dependencies: ["Text"], path: "Sources/Support/Platform"),
 
     // Generator turns a profile into user-data.
     .target(
@@ -92,12 +95,14 @@ let package = Package(
     ),
     .target(name: "State", dependencies: delivery + ["Operations"], path: "Sources/Operate/State"),
     .target(name: "Change", dependencies: state, path: "Sources/Operate/Change"),
-    .target(name: "Verification", dependencies: cluster, path: "Sources/Operate/Verification"),
+    .target(name: "Verification", dependencies: cluster + ["Platform"], path: "Sources/Operate/Verification"),
+    .target(name: "AWS", dependencies: ["Text", "Platform"], path: "Sources/Operate/AWS"),
+    .target(name: "Operator", dependencies: operating, path: "Sources/Operate/Operator"),
 
     .target(name: "Rendering", dependencies: state + ["Change", "Pages"]),
     .executableTarget(
       name: "kafka-cloud-init",
-      dependencies: rendering + ["Profile", "Verification", "Arguments", "CLinux", "CVersion"],
+      dependencies: rendering + ["Profile", "Verification", "Operator", "Arguments", "Platform", "CLinux", "CVersion"],
       exclude: ["Commands/remedies.txt"],
       plugins: ["EmbedFiles"]
     ),
@@ -114,7 +119,7 @@ let package = Package(
     .testTarget(name: "YAMLTests", dependencies: text + ["YAML"]),
     .testTarget(
       name: "BootstrapTests",
-      dependencies: rendering + ["TestSupport"],
+      dependencies: rendering + ["Operator", "TestSupport"],
       exclude: ["Commands", "Sweep", "machine.sh", "network.py"]
     ),
     .testTarget(name: "CatalogTests", dependencies: facts + ["TestSupport"], exclude: ["instance_types.py"]),
@@ -124,7 +129,13 @@ let package = Package(
     .testTarget(name: "ComposeTests", dependencies: compose + ["TestSupport"]),
     .testTarget(name: "ChangeTests", dependencies: rendering + ["TestSupport"]),
     .testTarget(name: "RenderingTests", dependencies: rendering + ["TestSupport"]),
-    .testTarget(name: "VerificationTests", dependencies: cluster + ["Verification", "TestSupport"]),
+    .testTarget(name: "VerificationTests", dependencies: cluster + ["Platform", "Verification", "TestSupport"]),
+    .testTarget(name: "PlatformTests", dependencies: ["Platform", "TestSupport"]),
+    .testTarget(
+      name: "OperatorTests",
+      dependencies: operating + ["Operator", "TestSupport"],
+      exclude: ["operator-1.json"]
+    ),
     .testTarget(name: "ArgumentsTests", dependencies: text + ["Arguments", "TestSupport"]),
     .testTarget(
       name: "DeliveryTests",

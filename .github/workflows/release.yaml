@@ -29,6 +29,25 @@ jobs:
           name: dist-${{ matrix.architecture }}
           path: dist/
           if-no-files-found: error
+  macos:
+    runs-on: macos-26
+    # A failure here must not hold back the Linux packages.
+    continue-on-error: true
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+      - run: make install DESTDIR="$PWD/kafka-cloud-init-$GITHUB_REF_NAME-macos-arm64" PREFIX=
+      # The tests need Linux. The executable must at least render the committed output, byte for byte.
+      - run: .build/release/kafka-cloud-init render profiles/*.yaml && git diff --exit-code
+      - run: |
+          name=kafka-cloud-init-$GITHUB_REF_NAME-macos-arm64
+          mkdir dist && tar -czf "dist/$name.tar.gz" "$name"
+          cd dist && shasum -a 256 "$name.tar.gz" > SHA256SUMS-macos
+      - uses: actions/upload-artifact@v4
+        with:
+          name: dist-macos
+          path: dist/
+          if-no-files-found: error
   image:
     needs: dist
     runs-on: ubuntu-24.04
@@ -46,8 +65,9 @@ jobs:
       - run: |
           for pair in x86_64:amd64 aarch64:arm64; do
             mkdir -p "tested/${pair#*:}"
-            tar --extract --file dist/*-"${pair%:*}".tar.gz --directory "tested/${pair#*:}" --strip-components 2 --wildcards '*/bin/*'
+            tar --extract --file dist/*-linux-"${pair%:*}".tar.gz --directory "tested/${pair#*:}" --strip-components 2 --wildcards '*/bin/*'
           done
+      - uses: docker/setup-qemu-action@v3
       - uses: docker/setup-buildx-action@v3
       - run: docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$TOKEN"
         env:
@@ -58,7 +78,7 @@ jobs:
             --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" \
             --tag "$image:$GITHUB_REF_NAME" --tag "$image:latest" .
   publish:
-    needs: [dist, image]
+    needs: [dist, macos, image]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

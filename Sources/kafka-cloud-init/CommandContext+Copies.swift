@@ -3,6 +3,7 @@ import Change
 import Cluster
 import Diagnostics
 import Operations
+import Platform
 import Rendering
 import Services
 import State
@@ -100,8 +101,8 @@ extension CommandContext {
 
   private func owner(ofIDOf rendering: Rendering, sharedWith other: Cluster) -> IDOwner {
     func has(_ path: String, _ cluster: Cluster) -> Bool { kind(at: "\(directory(of: cluster))/\(path)") != nil }
-    if has(ClusterScript.launchLogPath, rendering.cluster) {
-      return has(ClusterScript.launchLogPath, other) ? .both : .thisCluster
+    if has(History.launchedPath, rendering.cluster) {
+      return has(History.launchedPath, other) ? .both : .thisCluster
     }
     // A pasted cluster may run without a record of its launch.
     return rendering.isRunning && !has(RenderManifest.path, other) ? .thisCluster : .unknown

@@ -1,6 +1,7 @@
 import Arguments
 import Cluster
 import Diagnostics
+import Platform
 import Rendering
 
 #if canImport(Darwin)

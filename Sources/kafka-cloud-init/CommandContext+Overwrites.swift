@@ -4,6 +4,7 @@ import Change
 import Cluster
 import Diagnostics
 import Operations
+import Platform
 import Rendering
 import Services
 import State
@@ -57,7 +58,7 @@ extension CommandContext {
     // The first is the one that counts: a later one is what a command within profiles/ has left.
     guard let other = places.lazy.compactMap({ canonicalPath(of: "\($0)/output/\(rendering.cluster.name)") }).first,
       other != canonicalPath(of: own),
-      !invocation.has(.notLaunched) || kind(at: "\(other)/\(ClusterScript.launchLogPath)") != nil
+      !invocation.has(.notLaunched) || kind(at: "\(other)/\(History.launchedPath)") != nil
     else { return }
     diagnostics.warning(
       .otherOutput,

@@ -4,6 +4,7 @@ import Change
 import Cluster
 import Compose
 import Diagnostics
+import Platform
 import Rendering
 import Services
 import State
@@ -140,7 +141,7 @@ struct CommandContext {
     let files = rendering.files
     for file in files { try compare(file.path, with: file.bytes) }
     let paths = Set(files.map(\.path))
-    for path in try kafka_cloud_init.files(below: directory)
+    for path in try Platform.files(below: directory)
     where !paths.contains(path) && rendering.previousFiles?.contains(path) == true {
       try compare(path, with: nil)
     }

@@ -1,4 +1,5 @@
 import Arguments
+import Platform
 
 extension Program {
   static let kafkaCloudInit = Program(

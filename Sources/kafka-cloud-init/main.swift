@@ -1,6 +1,7 @@
 import Arguments
 import Catalog
 import Diagnostics
+import Platform
 import Text
 
 #if canImport(Darwin)
@@ -11,7 +12,7 @@ import Text
 
 // When a reader such as `head` closes the pipe, fail the write instead of dying from the signal.
 _ = signal(SIGPIPE, SIG_IGN)
-exit(run(Array(CommandLine.arguments.dropFirst())).rawValue)
+exit(operate(CommandLine.arguments.dropFirst()) ?? run(Array(CommandLine.arguments.dropFirst())).rawValue)
 
 private func run(_ arguments: [String]) -> ExitStatus {
   let program = Program.kafkaCloudInit

@@ -2,6 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
+@testable import Operator
+
 /// Gives the messages of the real boot steps to the functions of `cluster.sh` that search them.
 ///
 /// If a test fails after a message was reworded, restore the message: `cluster.sh` must also understand the nodes that earlier
@@ -9,7 +11,7 @@ import Testing
 @Suite(.waiting, .needsMachine)
 struct NodeMessageTests {
   private static let readers = [
-    "OnNode/on-node", "OnNode/node-changes", "OnNode/access", "Checks/health", "Daily/status", "Daily/full-disk",
+    "OnNode/on-node", "OnNode/node-changes", "OnNode/access", "Checks/health",
     "Resources/earlier-volumes", "Resources/lost-volumes", "Backups/restored-data", "OnNode/grants",
   ]
 
@@ -165,28 +167,32 @@ struct NodeMessageTests {
       \(Machine.mount); \(Self.healthyBroker)
       kafka-node directories; touch /data/kafka-data/recovery-point-offset-checkpoint
       echo broker > /no-image; kafka-node boot &> /console
-      cluster print_boot_error i-1; cluster find_causes; cluster advise 1 i-1 "$(cluster report_status 1 skip)"
+      cluster print_boot_error i-1; cluster find_causes; echo ---; cluster report_status 1 skip
       """
     )
-    let expected = #/step start failed: .*manifest unknown.*\nAn image does not exist.*\n.* logs 1 boot\n/#
-    #expect(run.output.wholeMatch(of: expected) != nil, "\(run.output)")
+    let expected = #/step start failed: .*manifest unknown.*\nAn image does not exist.*\n---\n((?s).*)/#
+    let report = try #require(run.output.wholeMatch(of: expected), "\(run.output)").1
+    #expect(NodeReport(String(report)).failedService == "boot", "\(report)")
   }
 
   @Test(arguments: [
-    ("sed -i '1s/Up.*/Exited (1) 2 minutes ago/' /containers", "./cluster.sh logs 1 zookeeper"),
+    ("sed -i '1s/Up.*/Exited (1) 2 minutes ago/' /containers", "zookeeper" as String?, false),
     (
       #"df() { if [ "$*" = '-m --output=pcent /' ]; then echo 95%; else command df "$@"; fi; }; export -f df"#,
-      "The root volume is nearly full."
+      nil, true
     ),
   ])
-  func `a problem in the node's status gets its advice`(fault: String, advice: String) throws {
+  func `a problem in the node's status is understood by the operator`(fault: String, service: String?, isFull: Bool)
+    throws
+  {
     let run = try machine().run(
       """
       \(Machine.mount); \(Self.healthyBroker); \(fault)
-      cluster advise 1 i-1 "$(cluster report_status 1 skip)"
+      cluster report_status 1 skip
       """
     )
-    #expect(run.output.contains(advice), "\(run.output)")
+    let report = NodeReport(run.output)
+    #expect(report.failedService == service && report.isRootVolumeNearlyFull == isFull, "\(run.output)")
   }
 
   /// `list_brokers` is disabled, so that the list can only come from the status.

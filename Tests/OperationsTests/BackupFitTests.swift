@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-/// Which backups `restore` and `status` accept, judged by the functions of `cluster.sh` from a given list of snapshots.
+/// Which backups `restore` accepts, judged by the functions of `cluster.sh` from a given list of snapshots.
 @Suite(.waiting) struct BackupFitTests {
   private static let zooKeeper = "release:7.9/metadata:zookeeper/security:off/quorum:1+2+3"
   private static let controllers = "release:7.9/metadata:migration-controllers/security:off/quorum:1+2+3"
@@ -16,7 +16,6 @@ import Testing
       self=SELF DATA_VOLUMES='' RESTORE_VOLUMES='' SNAPSHOTS=''
       load_volumes() { :; }
       load_snapshots() { :; }
-      backup_policies() { echo policy-1 ENABLED; }
       add() { for broker in 1 2 3; do SNAPSHOTS+="$broker snap-$1-$broker 2020-12-$1T03:00:0$broker 9 vol-$broker completed $2"$'\\n'; done; }
       fits() { load_backups && list_backups fits | xargs; }
       daily() { add $1 "fit None None $2 None"; }
@@ -69,23 +68,5 @@ import Testing
       """
     let said = try run(history)
     #expect(said.contains("more than one volume for broker 2") && said.contains("snap-copy of vol-copy"), "\(said)")
-  }
-
-  @Test func `status warns if no backup fits, or if there has been none for two days`() throws {
-    let history = """
-      volume_of() { DATA_VOLUMES="1 vol-1 None in-use zone 9 $1 gp3 1 1 None fit None None"; }
-      volume_of $(now) && print_backup_status
-      volume_of 2020-12-01T00:00:00 && print_backup_status | cut -d , -f 1
-      daily 01 \(Self.controllers)
-      print_backup_status | cut -d . -f 1
-      """
-    #expect(
-      try run(history) == """
-        Newest backup: none yet
-        Warning: no usable backup exists
-        Warning: no usable backup exists: none has all brokers and fits the rendered files
-
-        """
-    )
   }
 }

@@ -60,7 +60,7 @@ import Testing
     ("8.3.0", "security: {}", true), ("7.9.2", "security: {}", false), ("8.3.0", "security: {mechanism: PLAIN}", false),
   ])
   func `the examples state the librdkafka that SCRAM needs`(release: String, security: String, isStated: Bool) throws {
-    let script = try node(security + "\n", release: release).scratch.read("output/shop/cluster.sh")
+    let script = try node(security + "\n", release: release).scratch.read("output/shop/operator.json")
     #expect(script.contains("need librdkafka 2.6.1 or later") == isStated)
   }
 
@@ -139,26 +139,5 @@ import Testing
     #expect(outcome.status == 1 && outcome.output.isEmpty)
     #expect(outcome.errors.contains("no password for stranger"))
     #expect(outcome.errors.contains("no certificate for stranger"))
-  }
-
-  @Test func `Spring's file has the login, the timeouts, and the certificates for the registry too`() throws {
-    let (scratch, functions) = try node("security: {}\n")
-    let outcome = try scratch.shell(
-      functions + Self.files + """
-        pack_client_files client SASL_SSL SCRAM-SHA-512 kafka.internal:9094 | tar -x
-        eval "$(sed -n "/^SPRING_SETTINGS=/,/'$/p; /^print_spring_settings/,/^}/p" output/shop/cluster.sh)"
-        print_spring_settings client.properties
-        """
-    )
-    let lines = outcome.output.split(separator: "\n")
-    #expect(
-      lines.allSatisfy { $0.hasPrefix("spring.kafka.") } && lines.count { $0.contains(".schema.registry.ssl.") } == 6
-    )
-    for text in [
-      "password=\"secret\"", "url=https://kafka.internal:8085", ".http.connect.timeout.ms=", "idempotence=true",
-      "schema.registry.ssl.endpoint.identification.algorithm=https",
-    ] {
-      #expect(outcome.output.contains(text))
-    }
   }
 }

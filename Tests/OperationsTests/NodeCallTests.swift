@@ -15,7 +15,7 @@ import Testing
       mkdir -p lab/i-1 tmp; touch lab/i-1/node.env
       {
         echo "NODES=1 VOTERS=1 RELEASE=8.3.0 verbose='' options='' all_online=yes scratch=$PWD"
-        echo "REMOVED_TOPIC_SETTINGS='' TOPIC_MINIMUMS='' DYNAMIC_QUORUM='' MIGRATING='' RESTARTS_ONLY_BROKER=''"
+        echo "DECLARES_TOPICS='' REMOVED_TOPIC_SETTINGS='' TOPIC_MINIMUMS='' DYNAMIC_QUORUM='' MIGRATING='' RESTARTS_ONLY_BROKER=''"
         cd '\#(Scratch.checkout.path)/Sources/Operate/Operations/Commands'
         cat */{head,cli,shell,topic-changes,on-node,node-changes,daily-tools,node-calls}.sh
         cd "$OLDPWD"
@@ -56,7 +56,7 @@ import Testing
   }
 
   @Test func `a failed comparison of topics is not reported as a match`() throws {
-    let outcome = try run("serving_instance() { echo i-1; }; touch topics; show_topic_changes")
+    let outcome = try run("serving_instance() { echo i-1; }; list_topic_changes")
     #expect(outcome.status == 1 && outcome.output == "" && outcome.errors.contains("the topic operation failed"))
   }
 

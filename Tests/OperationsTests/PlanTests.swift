@@ -48,18 +48,6 @@ import Testing
     #expect(outcome.errors.contains("refusing to create /ca, because the plan did not show that"))
   }
 
-  @Test func `a failed listing does not count as a deleted CA`() throws {
-    let outcome = try run(
-      """
-      CLUSTER=shop AUTHORITY_PARAMETER=/ca
-      for part in removal parameter; do . '\(Self.commands)'/Security/ca-$part.sh; done
-      take_lock() { :; }; check_ca_parameter() { :; }; aws() { return 254; }; plan_question() { echo "$1"; }
-      run_authority
-      """
-    )
-    #expect(outcome.status == 254 && outcome.output.isEmpty, "\(outcome)")
-  }
-
   @Test(arguments: [("key-of-orders", true), ("alias/kafka-shop", false)])
   func `an earlier version's CA can use another cluster's KMS key if the profile names it`(key: String, isOwn: Bool)
     throws
@@ -160,7 +148,7 @@ import Testing
     ("review_plan; terminate_instances 'i-1 i-2'", "refusing to terminate i-2"),
     ("review_plan; terminate_instances i-", "refusing to terminate i-,"),
     ("review_plan; terminate_instances ''", "without an ID"),
-    ("review_plan; stop_instances i-1", "refusing to stop i-1"),
+    ("review_plan; remove_tags i-1 Name", "refusing to untag i-1"),
     ("review_plan; plan_action delete vol-1 'Delete vol-1.'", "refusing to delete vol-1"),
     ("plan_action delete vol-1 'Delete a volume.'", "does not show vol-1"),
     ("echo '1 i-2' > listed; review_plan; terminate_instances i-1", "differ from those in the plan"),

@@ -69,28 +69,6 @@ struct RenewalTests {
     #expect(output == "valid\nvalid\nvalid\n")
   }
 
-  @Test func `a client certificate's expiry is printed, with a warning in its last 30 days`() throws {
-    let output = try run(
-      """
-      . \(Scratch.checkout.path)/Sources/Operate/Operations/Commands/Security/users.sh
-      first() { sed -n 1p; }; self=./cluster.sh
-      for user in soon:29 later:31 past:-1; do
-        mkdir -p secrets/${user%:*}
-        openssl req -new -key key -subj /CN=a -config settings | openssl x509 -req -signkey key -days ${user#*:} 2> /dev/null > secrets/${user%:*}/${user%:*}.pem
-      done
-      CLIENT_PROTOCOL=SASL_SSL print_expiry soon later past absent | sed -E 's/ (until|on) .* GMT/ \\1 DATE/; s/ Then copy .*Schema Registry.//'
-      """
-    )
-    #expect(
-      output == """
-        Warning: The certificate of soon is valid until DATE. To renew it, run ./cluster.sh connect soon.
-        The certificate of later is valid until DATE. To renew it, run ./cluster.sh connect later.
-        Warning: The certificate of past EXPIRED on DATE. To renew it, run ./cluster.sh connect past.
-
-        """
-    )
-  }
-
   @Test(arguments: ["sed -i /PRIVATE/,/PRIVATE/d 0", "sed -i /CERT/,/CERT/d 0", ": > 0"])
   func `a CA without a key or certificate is not changed`(change: String) throws {
     #expect(try run("\(change); change_authority 1 < 0 > /dev/null || echo refused") == "refused\n")

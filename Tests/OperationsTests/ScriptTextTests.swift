@@ -30,7 +30,7 @@ import Testing
       """
       mkdir bin
       for tool in awk bash dirname echo grep hostname mkdir mktemp mv readlink rm sed wc xargs; do ln -s "$(type -P $tool)" bin; done
-      PATH=$PWD/bin output/kraft-dev/cluster.sh status
+      PATH=$PWD/bin output/kraft-dev/cluster.sh roll
       """
     )
     #expect(bare.errors == "cluster.sh: openssl is required but was not found.\n")

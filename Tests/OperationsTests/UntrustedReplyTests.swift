@@ -10,7 +10,7 @@ import Testing
     try scratch.write(
       #"""
       NODES=1 scratch=$PWD text='PIECE_LENGTH[$(>ran)]'
-      for part in head shell users renew roll; do . '\#(Scratch.checkout.path)'/Sources/Operate/Operations/Commands/*/$part.sh; done
+      for part in head shell users roll; do . '\#(Scratch.checkout.path)'/Sources/Operate/Operations/Commands/*/$part.sh; done
       require_instance() { echo i-1; }
       (\#(script)) || echo "status $?"
       [ ! -e ran ] || echo ran
@@ -25,11 +25,6 @@ import Testing
     #expect(outcome.output == "status 255\n" && outcome.errors == "the node's reply is incomplete\n", "\(outcome)")
   }
 
-  @Test func `the step of a CA rotation must be a number`() throws {
-    let outcome = try run(#"edit_ca() { echo "$text"; }; rotate_ca"#)
-    #expect(outcome.output == "status 1\n" && outcome.errors.contains("invalid value for RENEWAL"), "\(outcome)")
-  }
-
   @Test func `a node's rank adds no other broker to a roll`() throws {
     let outcome = try run(
       #"""
@@ -39,18 +34,5 @@ import Testing
       """#
     )
     #expect(outcome.output == "status 1\n", "\(outcome)")
-  }
-
-  @Test func `client settings are saved only as the expected regular files`() throws {
-    let outcome = try run(
-      """
-      mkdir node; (cd node; echo a > ca.pem; echo b > app.pem; echo c > other; ln -s ../../ran kcat.conf; ln -s ../.. tunnel)
-      CLIENT_PROTOCOL=SSL CLIENT_MECHANISM='' BOOTSTRAP_SERVERS=a:1
-      instances() { :; }; call_node() { cd node; tar -c -f - *; cd ..; }
-      save_client_files i-1 app secrets/app a:1
-      echo setting >> secrets/app/kcat.conf; cd secrets/app; stat -c '%n %a' * | xargs; cat *.pem
-      """
-    )
-    #expect(outcome.output == "app.pem 600 ca.pem 600 kcat.conf 600\nb\na\n", "\(outcome)")
   }
 }

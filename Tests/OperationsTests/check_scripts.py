@@ -34,7 +34,7 @@ for script in sys.argv[1:]:
     # On a node, node.env has further variables.
     local = code(re.sub(r"(?s)\n# BEGIN node.*\n# END node", "", text))
     problems = {
-        "changes": {name for name in parts if parts[name] != sources[name]},
+        "changes": {name for name in parts if not name.endswith("-help.sh") and parts[name] != sources[name]},
         "does not list": parts.keys() ^ set(re.findall(r"(?m)^#   (\S+) +[A-Z].*\.$", header)),
         "does not define": (set(re.findall(r"\w+", code(text))) & known | interface) - defined.keys(),
         "defines twice": {name for name, count in defined.items() if count > 1},
@@ -44,8 +44,8 @@ for script in sys.argv[1:]:
         if names:
             print(script, problem, *sorted(names))
 
-# Swift names the functions of a stage's steps.
-callers = code(everything) + "".join(path.read_text() for module in ("Change", "Operations") for path in SOURCES.glob(f"Operate/{module}/**/*.swift"))
+# Swift names the functions of a stage's steps, and those that the operator calls on a node.
+callers = code(everything) + "".join(path.read_text() for path in SOURCES.glob("Operate/**/*.swift"))
 mentions = collections.Counter(re.findall(r"\w+", callers)) - collections.Counter(functions(everything))
 for name in sorted(unused_parts | {name for name in known if name not in mentions and not name.startswith("run_")}):
     print("nothing uses", name)

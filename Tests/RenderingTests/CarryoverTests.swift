@@ -77,6 +77,6 @@ import YAML
   }
 
   @Test func `a possible manual launch changes only the script and the manifest`() throws {
-    #expect(try changed { $0.mayBeLaunchedManually = true } == ["cluster.sh", "cluster.json"])
+    #expect(try changed { $0.mayBeLaunchedManually = true } == ["cluster.sh", "operator.json", "cluster.json"])
   }
 }

@@ -83,7 +83,7 @@ import Testing
     #expect(
       paths == ["cluster.json"] + nodes + [
         "support.sh", "iam/operator.json", "iam/developer.json", "iam/session.json", "iam/trust.json", "variables.sh",
-        "cluster.sh", "topology.svg", "index.html",
+        "cluster.sh", "operator.json", "topology.svg", "index.html",
         "README.md", ".gitattributes",
       ]
     )

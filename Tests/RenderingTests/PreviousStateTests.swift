@@ -62,7 +62,7 @@ import Testing
     let profile = Source(name: "t.yaml", text: Self.profile + "data: {mount: /srv/kafka}\n")
     let (rendering, diagnostics) = render(profile, earlier: earlier(try files()))
     #expect(diagnostics.hasErrors)
-    #expect(rendering?.files.count == 33)
+    #expect(rendering?.files.count == 34)
   }
 
   @Test func `an unreadable Terraform module stops the render, because the resources to keep are unknown`() throws {

@@ -81,6 +81,7 @@ package final class Scratch {
       "LC_ALL": "C.UTF-8",
       "TERM": "dumb",
       "PROGRAM": Self.program,
+      "KAFKA_CLOUD_INIT": Self.program,
       // Under sudo, git reads the checkout only if this names its owner (git-config(1), safe.directory).
       "SUDO_UID": ProcessInfo.processInfo.environment["SUDO_UID"] ?? "0",
     ]

@@ -1,6 +1,7 @@
 import Cluster
-import Services
 import Diagnostics
+import Platform
+import Services
 import TestSupport
 import Testing
 import Verification

@@ -1,3 +1,4 @@
+import Platform
 import Cluster
 import Diagnostics
 import Services

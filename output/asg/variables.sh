@@ -21,7 +21,9 @@ VOLUME_OPTIONS=(--volume-type gp3 --iops 3000 --throughput 125 --size 100 --encr
 # shellcheck shell=bash disable=SC2016,SC2034,SC2153  # JMESPath; the manual's procedures use the variables
 OUTPUT=$(dirname "${BASH_SOURCE[0]:-$0}")
 # Without zones in the profile, cluster.sh has recorded the region.
-CLUSTER_REGION=${CLUSTER_REGION:-$(cat "$OUTPUT/launched-in" "$OUTPUT/prepared-in" 2> /dev/null | sed -n '1s/.* //p' || true)}
+CLUSTER_REGION=${CLUSTER_REGION:-$(cat "$OUTPUT/launched-in" "$OUTPUT/prepared-in" 2> /dev/null |
+  sed -nE 's/^[0-9]+ ([a-z]+(-[a-z]+)+-[0-9]+)$/\1/p' | sed -n 1p || true)}
+if [ -z "$CLUSTER_REGION" ] && [ -s "$OUTPUT/launched-in" ]; then echo "warning: $OUTPUT/launched-in is damaged, and names no region" >&2; fi
 export AWS_REGION=${CLUSTER_REGION:-${AWS_REGION:-${AWS_DEFAULT_REGION:-$(aws configure get region)}}}
 export AWS_DEFAULT_REGION=$AWS_REGION AWS_PAGER=''
 # The shell may have been used for another cluster.

@@ -13,11 +13,8 @@ enum AccountSettings {
         return "\(CloudFormation.imageKey(of: nodeGroup)) \(path) \(address)"
       }
     }
-    let names = Architecture.allCases.map { MachineImage.of(cluster.operatingSystem, $0) }
-      .filter { image in cluster.nodeGroups.contains { $0.imageParameter == image.parameter } }.map(\.nameFilter)
     return [
       ("EBS_KEYS", Set(keys).sorted().joined(separator: " ")),
-      ("IMAGE_NAMES", names.joined(separator: ",")),
       ("PRIVATE_ZONE", cluster.managedZone ?? ""),
       ("HOSTED_ZONE", cluster.existingZoneID ?? ""),
       ("IMAGES", Set(images).sorted().joined(separator: "\n")),

@@ -8,25 +8,6 @@ import Text
 ///
 /// `@HOST@` stands for the address of the first, and `@USER@` for the user.
 enum ClientExamples {
-  /// The client listener, if it advertises addresses that must be looked up in EC2.
-  ///
-  /// A public listener is preferred.
-  ///
-  /// Only listeners with the default client listener's security protocol are considered, because the saved client
-  /// settings work with no other protocol.
-  static func listenerWithAddresses(of cluster: Cluster) -> (port: Int, field: String)? {
-    let standard = cluster.externalClientListener
-    let listener =
-      cluster.clientListeners.first { $0.isPublic && $0.securityProtocol.value == standard.securityProtocol.value }
-      ?? standard
-    // The fields of DescribeInstances that correspond to the instance metadata.
-    let fields = [
-      ("public-ipv4", "PublicIpAddress"), ("public-hostname", "PublicDnsName"), ("local-ipv4", "PrivateIpAddress"),
-      ("local-hostname", "PrivateDnsName"),
-    ]
-    return fields.first { listener.advertises($0.0) }.map { (listener.port.value, $0.1) }
-  }
-
   private typealias Example = (title: String, lines: [String])
 
   static func text(of cluster: Cluster) -> String {
@@ -53,7 +34,7 @@ enum ClientExamples {
   }
 
   private static func producers(of cluster: Cluster) -> [Example] {
-    let hasFiles = !ClusterScript.clientUsers(of: cluster).isEmpty
+    let hasFiles = !ClusterDescription.Clients.users(of: cluster).isEmpty
     let servers: [ApplicationSettings.Setting] = [("bootstrap.servers", "@SERVERS@")]
 
     var java = ["var config = new Properties();"]

@@ -9,10 +9,11 @@ extension ClusterScript {
   ///
   /// A file is left out only if no other file calls it, or if another one defines the same functions.
   static func parts(of cluster: Cluster, stage: Stage?) -> [CommandFile] {
-    let hasUI: Bool = cluster.services.contains { $0.facts.service.isUserInterface }
-    let changesTopics: Bool = !cluster.topics.isEmpty || stage?.change == .upgrade
+    let changesTopics: Bool = ClusterDescription.Topics(of: cluster, stage: stage) != nil
+    let nodeFunctions: NodeFunctions = NodeFunctions(of: cluster, stage: stage)
     var parts: [CommandFile] = [
-      .head, .lock, .cli, .plan, .differences, .destructive, .account, .history, .resources, .checks, .setAside,
+      .handOver, .head, .lock, .cli, .plan, .differences, .destructive, .account, .history, .resources, .checks,
+      .setAside,
     ]
     parts += [.classification, .preconditions, .neighbors, .requirements, .runningState, .olderFiles]
     parts += [.rendered, .launch, .lostVolumes, .earlierVolumes, .beforeLaunch, .publicAddresses, .vpc]
@@ -20,30 +21,18 @@ extension ClusterScript {
       [.untagged, .deployment] + self.parts(of: cluster.route) + [
         .backupTags, .bundle, .zones, .dns, .alarmStack, .health,
       ]
-    parts += [.connect, .users, .status, .fullDisk, .logs, .stop, .shell] + (hasUI ? [.ui] : [])
-    parts += cluster.forwardedListener == nil ? [.noTunnel] : [.tunnel, .tunnelSessions]
-    if hasUI || cluster.forwardedListener != nil { parts.append(.forward) }
+    parts += [.users, .shell]
     parts += [.replace, .formerInstances, .successor, .backups, .backupChoice, .restore, .startOrder]
-    parts += [.restoreResult, .roll, .fixes, .flush, .uncleanElections, .images, .move, .delete, .caRemoval]
-    parts += cluster.isSecured ? [.renew, .revocation] : [.noRevocation]
-    parts +=
-      cluster.security?.parameter != nil ? [.caParameter] : [.noCaParameter] + (cluster.isSecured ? [.caFile] : [])
-    if cluster.bundlePath != nil { parts.append(.uploadBundle) }
+    parts += [.restoreResult, .roll, .fixes, .flush, .uncleanElections, .images, .delete, .caRemoval]
+    parts += [cluster.isSecured ? .revocation : .noRevocation]
+    parts.append(cluster.security?.parameter == nil ? .noCaParameter : .caParameter)
     if cluster.nodes.count > 1 && cluster.nodes.contains(where: { $0.zone != nil }) { parts.append(.relocate) }
     parts += [changesTopics ? .topicChanges : .noTopicChanges, .replicas, .stage, .stageBackups]
-    let grows: Bool = stage?.change == .growth || cluster.hasGrown
-    if grows { parts.append(.voters) }
+    if nodeFunctions.grows { parts.append(.voters) }
+    parts += OperatorCommand.all(of: cluster).map(CommandFile.help)
 
     // The nodes get everything from on-node.sh up to node-calls.sh.
-    parts += [.onNode, .nodeChanges, .placement, .kafka, .zookeeperTools, .replicaPlan, .firstRecord, .dailyTools]
-    parts += [
-      .restoredData, .access, cluster.mode == .zookeeper || cluster.hasMigratingControllers ? .zookeeper : .controllers,
-    ]
-    parts += [.splitAcls, .grants]
-    if changesTopics { parts += [.createTopic, .topicPlan] }
-    if cluster.isSecured { parts.append(.authority) }
-    if grows { parts.append(.stageGrowth) }
-    return parts + self.parts(of: stage) + [.nodeCalls, .main]
+    return parts + nodeFunctions.files + self.parts(of: stage) + [.nodeCalls, .main]
   }
 
   /// The files that define the functions that deployment.sh lists.
@@ -71,12 +60,21 @@ extension ClusterScript {
 
 /// Plugins/EmbedFiles generates `CommandFile`, with a property for each shell file in `Commands`.
 extension CommandFile {
-  fileprivate static let createTopic: Self = CommandFile(
+  /// The help of a command that hand-over.sh passes on, in the form in which main.sh finds that of the others.
+  fileprivate static func help(of command: OperatorCommand) -> Self {
+    CommandFile(
+      name: "\(command.rawValue)-help",
+      text: "# The help of `\(command.rawValue)`, which kafka-cloud-init runs.\n"
+        + command.help.map { "## \($0)\n" }.joined()
+    )
+  }
+
+  static let createTopic: Self = CommandFile(
     name: StepFile.createTopic.name,
     text: StepFile.createTopic.text
   )
-  fileprivate static let splitAcls: Self = CommandFile(name: StepFile.splitAcls.name, text: StepFile.splitAcls.text)
-  fileprivate static let kafka: Self = CommandFile(name: StepFile.kafka.name, text: StepFile.kafka.text)
+  static let splitAcls: Self = CommandFile(name: StepFile.splitAcls.name, text: StepFile.splitAcls.text)
+  static let kafka: Self = CommandFile(name: StepFile.kafka.name, text: StepFile.kafka.text)
 
   /// The comment in the file's first line, which the files from Bootstrap/Steps lack.
   var summary: Substring {

@@ -23,16 +23,10 @@ extension ClusterScript {
         ].joined(separator: " ")
       }
     }
-    // Use the private address for SSH if administrators connect only from private CIDR blocks. The security group would
-    // block their connections to the public address.
-    let usesPublicAddress = network.administrators.isEmpty || network.hasRemoteAdministrators
-    let clientPorts: [Int] = cluster.clientListeners.map(\.port.value).filter {
-      $0 != cluster.interBrokerListener.port.value
-    }
+    let listener: ClusterDescription.Clients.InstanceListener? = .init(of: cluster)
     let cost: MonthlyCost = cluster.monthlyCost
     let settings: [Setting] = [
       ("NODES", nodes.joined(separator: "\n")),
-      ("VOTERS", cluster.quorum.map { String($0.id) }.joined(separator: " ")),
       ("METADATA_COPIES", nodesWithMetadataCopy(in: cluster).map { String($0.id) }.joined(separator: " ")),
       ("CLUSTER", cluster.name),
       ("STACK", cluster.stackName),
@@ -48,7 +42,6 @@ extension ClusterScript {
       ("IDENTITY", cluster.identity.value.rawValue),
       flag("CLAIMS", cluster.claimsVolumes),
       ("RELEASE", cluster.release.version),
-      ("FINALIZATION", cluster.finalizationCommand ?? ""),
       ("NODE_FIXES", NodeFix.dataFixes(of: cluster).map(\.row).joined(separator: "\n")),
       ("BOOT_FIXES", NodeFix.bootFixes(of: cluster).map(\.row).joined(separator: "\n")),
       ("INDEX_REPAIR", NodeFix.indexRepair.marker),
@@ -61,23 +54,18 @@ extension ClusterScript {
       ("ALARMS", Alarm.all(of: cluster).map { "\(cluster.stackName)-\($0.name)" }.joined(separator: " ")),
       ("ALARM_STACK", cluster.alarmStack?.name ?? ""),
       ("BACKUP_ALARM_PARAMETER", cluster.hasBackupAlarm ? AlarmStack.policyParameter : ""),
-      ("ADVERTISED_PORT", ClientExamples.listenerWithAddresses(of: cluster).map { String($0.port) } ?? ""),
-      ("ADVERTISED_FIELD", ClientExamples.listenerWithAddresses(of: cluster)?.field ?? ""),
-      ("CLIENT_EXAMPLES", ClientExamples.text(of: cluster)),
-      ("SPRING_SETTINGS", cluster.isSecured ? ClientExamples.springSettings(of: cluster).joined(separator: "\n") : ""),
-      ("CLIENT_USERS", clientUsers(of: cluster)),
-      ("CLIENT_PROTOCOL", cluster.externalClientListener.securityProtocol.value.rawValue),
-      ("CLIENT_PORTS", clientPorts.map { String($0) }.joined(separator: ",")),
+      ("ADVERTISED_PORT", listener.map { String($0.port) } ?? ""),
+      ("ADVERTISED_FIELD", listener?.host.fieldName ?? ""),
+      flag("HAS_TUNNEL", cluster.forwardedListener != nil),
       ("ADMITTING_PORTS", cluster.clientPorts.map { String($0.port) }.joined(separator: " ")),
       ("ADMISSION_ADVICE", cluster.admissionAdvice ?? ""),
       flag("AWAITS_CLIENTS", cluster.awaitsClients),
       ("CONNECT_WITHOUT_ROLE", cluster.brokersWithoutConnectorRole.map { String($0) }.joined(separator: " ")),
       flag("NAMES_CLIENTS", !network.clients.isEmpty),
       flag("NAMES_VPC", network.namesVPC),
-      ("DATA_MOUNT", cluster.data.mount.value),
       flag("DECODES_USER_DATA", cluster.operatingSystem.decodesBase64UserData),
       ("SSH_USER", cluster.operatingSystem.user),
-      ("SSH_ADDRESS", usesPublicAddress ? "PublicIpAddress" : "PrivateIpAddress"),
+      ("SSH_ADDRESS", network.usesPublicAddressForSSH ? "PublicIpAddress" : "PrivateIpAddress"),
       ("PUBLIC_LISTENER", cluster.listeners.first(where: \.isPublic)?.name.value ?? ""),
       flag("SECURED", cluster.isSecured),
       ("CLIENT_MECHANISM", cluster.security?.mechanism.rawValue ?? ""),
@@ -89,14 +77,12 @@ extension ClusterScript {
       flag("NEEDS_OWN_GROUP", cluster.route == .pastedSharedGroup),
       flag("WRITES_DNS", cluster.scriptWritesDNSRecords),
       flag("NEEDS_DATA", cluster.hasDynamicQuorum || cluster.migration != nil),
-      flag("DYNAMIC_QUORUM", cluster.hasDynamicQuorum),
       flag(
         "BETWEEN_STAGES",
         cluster.migration != nil || cluster.security?.plaintext != nil || !cluster.postponed.isEmpty
       ),
-      flag("MIGRATING", cluster.migration.map { $0.stage >= .brokers } ?? false),
     ]
-    return settings + userInterfaces(of: cluster) + settingsOfTunnel(of: cluster) + settingsOfGrowth(of: cluster)
+    return settings + settingsOfGrowth(of: cluster)
       + (cluster.route == .cloudFormation ? [("PARAMETERS", parameters(of: cluster))] : [])
       + awsCLISettings(of: cluster) + AccountSettings.all(of: cluster)
   }
@@ -106,47 +92,12 @@ extension ClusterScript {
     cluster.mode == .kraft ? cluster.nodes.filter { !$0.isBrokerController } : []
   }
 
-  /// What the release no longer accepts in a topic that an earlier release created.
-  static func topicSettings(of release: Release) -> [Setting] {
-    let minimums = TopicSetting.raisedMinimums(in: release.kafka).map { "\($0.name)=\($0.least)" }
-    return [
-      ("REMOVED_TOPIC_SETTINGS", TopicSetting.removed(by: release.kafka).joined(separator: " ")),
-      ("TOPIC_MINIMUMS", minimums.joined(separator: " ")),
+  static func settings(of topics: ClusterDescription.Topics) -> [Setting] {
+    [
+      flag("DECLARES_TOPICS", topics.areDeclared),
+      ("REMOVED_TOPIC_SETTINGS", topics.removedSettings.joined(separator: " ")),
+      ("TOPIC_MINIMUMS", topics.minimums.joined(separator: " ")),
     ]
-  }
-
-  /// One row for each user, with the user name and the name of the test topic (`first`).
-  ///
-  /// If the user isn't allowed to read the test topic, the row has a hyphen instead. The result is empty if clients
-  /// don't authenticate.
-  static func clientUsers(of cluster: Cluster) -> String {
-    guard let security = cluster.security, cluster.externalClientListener.securityProtocol.value.usesTLS else {
-      return ""
-    }
-    return security.users.map { user in
-      let reads = user.acls.contains { acl in
-        acl.resource == .topic && acl.operations.contains { [.read, .all].contains($0) }
-          && (["*", "first"].contains(acl.name) || acl.isPrefix && "first".bytewise.hasPrefix(acl.name))
-      }
-      return "\(user.name) \(reads ? "first" : "-")"
-    }.joined(separator: "\n")
-  }
-
-  /// One row for each web UI: service, broker, port and URL.
-  ///
-  /// If the UI has a login, the row also has the user name and the name of the password variable.
-  private static func userInterfaces(of cluster: Cluster) -> [Setting] {
-    let rows = cluster.services.compactMap { placed -> String? in
-      let service = placed.facts.service
-      guard service.isUserInterface, let port = placed.facts.port, let url = cluster.url(of: placed, on: "localhost")
-      else { return nil }
-      // Omit the generated login if the profile configures authentication itself.
-      let isOpen = placed.environment.contains { service.unauthenticatedValues[$0.name.value] != nil }
-      let login = isOpen ? nil : service.login
-      let place = [service.name, "\(cluster.nodes[placed.firstIndex].id)", "\(port)", url]
-      return (place + (login.map { [$0.user, $0.password] } ?? [])).joined(separator: " ")
-    }
-    return rows.isEmpty ? [] : [("UI", rows.joined(separator: "\n")), ("MOUNT", cluster.data.mount.value)]
   }
 
   /// The names of the CloudFormation parameters that `cluster.sh` must find values for.
@@ -203,11 +154,12 @@ extension ClusterScript {
     ]
   }
 
-  /// Whether `cluster.sh` must allow SSH from the machine that runs it.
+  /// Whether the security group that `cluster.sh` creates allows SSH from the machine that runs it.
   ///
   /// SSH is needed if the nodes have no IAM role, because Systems Manager then can't reach them.
-  private static func needsSSH(_ cluster: Cluster) -> Bool {
-    !cluster.createsIAMRoles && cluster.network.administrators.isEmpty
+  static func admitsOperator(_ cluster: Cluster) -> Bool {
+    cluster.createsSecurityGroup && cluster.route.isPasted && !cluster.createsIAMRoles
+      && cluster.network.administrators.isEmpty
   }
 
   /// The security group's rules, one row for each source with its ports.
@@ -215,7 +167,7 @@ extension ClusterScript {
   /// Empty unless `cluster.sh` itself creates the security group.
   private static func rules(of cluster: Cluster) -> [String] {
     if !cluster.createsSecurityGroup || !cluster.route.isPasted { return [] }
-    return ingress(of: cluster) + (needsSSH(cluster) ? ["here 22"] : [])
+    return ingress(of: cluster) + (admitsOperator(cluster) ? ["here 22"] : [])
   }
 
   private static func ingress(of cluster: Cluster) -> [String] {

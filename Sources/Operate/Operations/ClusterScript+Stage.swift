@@ -13,7 +13,6 @@ extension ClusterScript {
       ("STAGE_PLAN", stage.map(plan)?.joined(separator: "\n") ?? ""),
       ("STAGE_REPAIR", stage?.change == .growth ? "repair_voters" : ""),
       flag("STAGE_GROWS", stage?.change == .growth), flag("STAGE_ALTERS_QUORUM", stage?.change.altersQuorum == true),
-      flag("RESTARTS_ONLY_BROKER", stage?.restartsOnlyBroker == true),
     ]
   }
 

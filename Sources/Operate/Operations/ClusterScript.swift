@@ -7,14 +7,10 @@ package enum ClusterScript {
   /// The script's name in the output directory.
   package static let path = "cluster.sh"
 
-  /// The file in which the script records the account and region of the first launch.
-  package static let launchLogPath = "launched-in"
-
   /// A hash that `cluster.sh roll` accepts as up to date for one part of a node.
   package typealias AcceptedHash = (broker: Int, part: String, hash: String)
 
-  /// What the script must know about earlier renders.
-  package typealias History = (
+  package typealias EarlierRenders = (
     acceptedHashes: [AcceptedHash], predecessors: [String], earlierHashes: [String], mayBePasted: Bool
   )
 
@@ -23,7 +19,7 @@ package enum ClusterScript {
     of cluster: Cluster,
     subnets: [String],
     stage: Stage?,
-    history: History,
+    history: EarlierRenders,
     userDataFile: String,
     program: String
   )
@@ -32,8 +28,9 @@ package enum ClusterScript {
     let parts: [CommandFile] = parts(of: cluster, stage: stage)
     let hashes: String = history.acceptedHashes.map { "\($0.broker):\($0.part):\($0.hash)" }.joined(separator: " ")
     let all: [Setting] =
-      settings(of: cluster) + settings(of: stage)
-      + (parts.contains(.topicChanges) ? topicSettings(of: cluster.release) : []) + [
+      settings(of: cluster) + settings(of: stage) + NodeFunctions(of: cluster, stage: stage).settings
+      + (ClusterDescription.Topics(of: cluster, stage: stage).map(settings) ?? []) + [
+        ("HANDED_OVER", OperatorCommand.all(of: cluster).map(\.rawValue).joined(separator: " ")),
         ("USER_DATA_FILE", userDataFile), flag("PASTED", history.mayBePasted), ("ACCEPTED_HASHES", hashes),
         ("DOCKER_RANGES", (cluster.dockerRanges + subnets).joined(separator: " ")),
         ("DEPLOYS_OVER", history.predecessors.joined(separator: "\n")),
@@ -63,7 +60,7 @@ package enum ClusterScript {
 
   /// Extracts the settings from `cluster.sh`, leaving out empty ones and those that are derived from other output files.
   package static func settings(in script: [UInt8]) -> [UInt8] {
-    let skipped: [String] = ["#", "PARAMETERS=", "ACCEPTED_HASHES=", "FINALIZATION=", "EARLIER_USER_DATA="]
+    let skipped: [String] = ["#", "PARAMETERS=", "ACCEPTED_HASHES=", "HANDED_OVER=", "EARLIER_USER_DATA="]
     return script.lines.prefix { !$0.starts(with: "set -e".utf8) }
       .filter { line in !line.suffix(3).elementsEqual("=''".utf8) && !skipped.contains { line.starts(with: $0.utf8) } }
       .flatMap { $0 + [UInt8(ascii: "\n")] }

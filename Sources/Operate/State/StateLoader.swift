@@ -36,7 +36,7 @@ package struct StateLoader {
     let isInitialized = ["terraform", Terraform.directory].flatMap(list).contains {
       $0.bytewise.hasPrefix(".terraform") || $0.bytewise.contains(".tfstate")
     }
-    return loader.state(isLaunched: isInitialized || loader.has(ClusterScript.launchLogPath))
+    return loader.state(isLaunched: isInitialized || loader.has(History.launchedPath))
   }
 
   private mutating func state(isLaunched: Bool) -> PreviousState {
@@ -51,7 +51,7 @@ package struct StateLoader {
     let nodes = (manifest?.nodes.keys.sorted() ?? []).compactMap { node(withID: $0) }
     // An empty list of topics is not damaged, because the user may delete lines from it.
     let topics = String(decoding: bytes(at: Topic.fileName)?.normalizedText ?? [], as: UTF8.self)
-    let history = bytes(at: ClusterScript.launchLogPath) ?? []
+    let history: [UInt8] = history()
 
     var carryover = Carryover(delivery)
     carryover.mayBeLaunchedManually = mayBeLaunchedManually(manifest)
@@ -98,6 +98,24 @@ package struct StateLoader {
     )
   }
 
+  /// The contents of `launched-in`; a spoiled one would lose the records of the stages.
+  private mutating func history() -> [UInt8] {
+    let (launched, prepared): ([UInt8]?, [UInt8]?) = (bytes(at: History.launchedPath), bytes(at: History.preparedPath))
+    do {
+      _ = try History(launched: launched, prepared: prepared)
+    } catch {
+      let contents: [UInt8]? = error.path == History.launchedPath ? launched : prepared
+      let source: Source = Source(name: "\(directory)/\(error.path)", bytes: contents?.normalizedText ?? [])
+      damage.error(
+        .unreadableEarlierOutput,
+        "the cluster's history is damaged: this line \(error.reason)",
+        at: SourceRange(source: source, line: error.line, column: 1),
+        help: error.remedy
+      )
+    }
+    return launched ?? []
+  }
+
   /// Whether an entry of the output directory holds the files of one or more nodes.
   static func isNodeDirectory(_ name: String) -> Bool {
     name.bytewise.elementsEqual("brokers") || PathPattern("broker-{id}").matches(name)
@@ -109,7 +127,7 @@ package struct StateLoader {
 
   /// Whether the cluster was first rendered before `cluster.sh` existed, and that script has not launched it.
   private mutating func mayBeLaunchedManually(_ manifest: RenderManifest?) -> Bool {
-    if !hasNodes || has(ClusterScript.launchLogPath) { return false }
+    if !hasNodes || has(History.launchedPath) { return false }
     if manifest?.text(RenderManifest.launchedManuallyKey) != nil { return true }
     // Don't read a file in an operand of `&&` or `||` through a local function that captures a variable. The optimizer of
     // Swift 6.3.1 frees the variable's box on the path that skips the operand.
@@ -120,7 +138,7 @@ package struct StateLoader {
   /// The features that the operator's policy must keep, because their resources may exist.
   private mutating func policyFeatures(of delivery: DeliveryFiles, mayBePasted: Bool) -> [OperatorPolicy.Feature] {
     var features: [OperatorPolicy.Feature] = mayBePasted ? [.pasted] : []
-    if has(ClusterScript.launchLogPath) {
+    if has(History.launchedPath) {
       features += OperatorPolicy.Feature.all(
         inPolicy: document(at: OperatorPolicy.path),
         cloudFormation: delivery.cloudFormation,

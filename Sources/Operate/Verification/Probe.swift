@@ -1,27 +1,6 @@
 package import Catalog
+package import Platform
 import Text
-
-package struct Endpoint: Sendable, Hashable {
-  /// A host name or IP address.
-  package let host: String
-  package let port: Int
-
-  package init(host: String, port: Int) {
-    self.host = host
-    self.port = port
-  }
-
-  /// Parses `HOST:PORT`, where HOST may be an IPv6 address that contains colons.
-  init?(_ text: String) {
-    guard let colon = text.utf8.lastIndex(of: UInt8(ascii: ":")),
-      let port = Int(text[text.utf8.index(after: colon)...])
-    else { return nil }
-    self.init(host: String(text[..<colon]), port: port)
-  }
-
-  /// `HOST:PORT`.
-  package var text: String { "\(host):\(port)" }
-}
 
 /// A read-only probe of a running cluster, made from outside it.
 package enum Probe: Sendable, Hashable {

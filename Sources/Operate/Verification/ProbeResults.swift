@@ -1,17 +1,9 @@
 import Diagnostics
+package import Platform
 import Text
 import YAML
 
-/// The result of a TCP connection attempt.
-package enum ConnectionResult: Sendable, Equatable {
-  case open
-  /// The host is reachable, but nothing is listening on the port.
-  case refused
-  /// The attempt timed out.
-  case timedOut
-  /// The attempt failed for another reason; the value is the operating system's error message.
-  case failed(String)
-
+extension ConnectionResult {
   /// The result as shown in the report.
   var text: String {
     switch self {
@@ -20,22 +12,6 @@ package enum ConnectionResult: Sendable, Equatable {
     case .timedOut: "no answer"
     case .failed(let reason): reason
     }
-  }
-}
-
-/// The output and exit status of an external command.
-package struct ProcessResult: Sendable {
-  /// The exit status, or nil if the command timed out and was killed.
-  package let status: Int32?
-  /// Standard output.
-  package let output: [UInt8]
-  /// Standard error.
-  package let errors: [UInt8]
-
-  package init(status: Int32?, output: [UInt8], errors: [UInt8]) {
-    self.status = status
-    self.output = output
-    self.errors = errors
   }
 }
 

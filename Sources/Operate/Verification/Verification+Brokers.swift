@@ -1,6 +1,7 @@
-import Diagnostics
 import Catalog
 import Cluster
+import Diagnostics
+import Platform
 import Services
 import Text
 import YAML

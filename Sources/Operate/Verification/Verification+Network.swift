@@ -1,4 +1,5 @@
 import Cluster
+import Platform
 import Services
 import Text
 

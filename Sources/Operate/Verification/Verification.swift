@@ -1,6 +1,7 @@
-import Diagnostics
-package import Cluster
 import Catalog
+package import Cluster
+import Diagnostics
+import Platform
 import Services
 import Text
 

@@ -71,7 +71,7 @@ extension Rendering {
   }
 
   /// The large files that need not be committed before a launch.
-  package static let optionalPaths: [String] = [ClusterScript.path, "index.html"]
+  package static let optionalPaths: [String] = [ClusterScript.path, ClusterDescription.path, "index.html"]
 
   /// Input files for the AWS CLI, Terraform and CloudFormation.
   private var awsFiles: [OutputFile] {
@@ -131,12 +131,15 @@ extension Rendering {
     ]
   }
 
-  /// The files for operators: `cluster.sh`, the diagram, the HTML page and the README.
+  /// The files for operators: `cluster.sh` and its description, the diagram, the HTML page and the README.
   private var operatorFiles: [OutputFile] {
     let picture = TopologyDiagram(of: cluster)
     let readme = readme
     return [
       OutputFile(ClusterScript.path, isExecutable: true) { script },
+      OutputFile(ClusterDescription.path) {
+        ClusterDescription(of: cluster, stage: rollout.order.stage, history: earlierRenders).json
+      },
       OutputFile("topology.svg") { picture.bytes },
       OutputFile("index.html") { page(picture, readme: readme) },
       OutputFile("README.md") { Array(readme.utf8) },
@@ -145,19 +148,22 @@ extension Rendering {
 }
 
 extension Rendering {
-  /// The contents of `cluster.sh`.
-  fileprivate var script: [UInt8] {
+  fileprivate var earlierRenders: ClusterScript.EarlierRenders {
     let hashes = rollout.acceptedHashes.sorted { $0.key < $1.key }.flatMap { id, hashes in
       AcceptedHashes.Kind.allCases.flatMap { kind in hashes[kind].map { (id, kind.rawValue, $0) } }
     }
-    let history: ClusterScript.History = (
+    return (
       hashes, lineage.predecessors, lineage.earlierHashes, carryover.mayBeLaunchedManually
     )
-    return ClusterScript.bytes(
+  }
+
+  /// The contents of `cluster.sh`.
+  fileprivate var script: [UInt8] {
+    ClusterScript.bytes(
       of: cluster,
       subnets: nodeGroups[0].nodes[0].subnets,
       stage: rollout.order.stage,
-      history: history,
+      history: earlierRenders,
       userDataFile: nodeGroups[0].encoding.fileName,
       program: program
     )

@@ -1,5 +1,6 @@
 import Arguments
 import Catalog
+import Platform
 import Rendering
 import YAML
 

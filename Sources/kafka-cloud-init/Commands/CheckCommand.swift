@@ -3,6 +3,7 @@ import Catalog
 import Change
 import Cluster
 import Diagnostics
+import Platform
 import Rendering
 import Text
 import Verification
@@ -54,8 +55,8 @@ enum CheckCommand {
   private static func checkTool(of rendering: Rendering, into diagnostics: inout DiagnosticCollector) {
     let command = ["autoscaling", "create-auto-scaling-group", "--generate-cli-skeleton"]
     // If the AWS CLI is not installed, don't warn. The cluster is probably launched from another machine.
-    guard let reply = try? ProcessPool.results(to: [(.aws, command)], timeout: 20).first, reply.status == 0,
-      !String(decoding: reply.output, as: UTF8.self).bytewise.contains("AvailabilityZoneDistribution")
+    guard let reply = try? Tool.aws.run(command, seconds: 20), reply.isSuccess,
+      !reply.outputText.bytewise.contains("AvailabilityZoneDistribution")
     else { return }
     diagnostics.warning(
       .oldTool,

@@ -1,6 +1,7 @@
 import Arguments
 import Cluster
 import Diagnostics
+import Platform
 import Profile
 import Rendering
 import Services

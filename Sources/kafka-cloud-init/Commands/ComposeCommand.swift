@@ -1,5 +1,6 @@
 import Arguments
 import Compose
+import Platform
 import Rendering
 
 enum ComposeCommand {

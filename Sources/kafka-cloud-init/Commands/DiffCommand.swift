@@ -1,6 +1,7 @@
 import Arguments
 import Change
 import Diagnostics
+import Platform
 import Rendering
 import YAML
 

@@ -1,6 +1,7 @@
 import Arguments
 import Diagnostics
 import Pages
+import Platform
 import Text
 
 /// Prints a page or a section of the manual.

@@ -1,8 +1,9 @@
-import Bootstrap
 import Arguments
+import Bootstrap
 import Catalog
-import Diagnostics
 import Cluster
+import Diagnostics
+import Platform
 import Profile
 import Rendering
 import Services

@@ -3,6 +3,7 @@ import Bootstrap
 import Catalog
 import Cluster
 import Diagnostics
+import Platform
 import Profile
 import Rendering
 import Text
@@ -41,7 +42,7 @@ struct InitQuestions {
 
   /// The new profile; nil if an option is invalid or missing.
   mutating func profile(of cluster: String) -> NewProfile? {
-    var lookup = isAsking && !invocation.has(.zones) ? AccountLookup() : nil
+    let lookup = isAsking && !invocation.has(.zones) ? AccountLookup() : nil
     let brokers = invocation.has(.dev) ? 1 : number()
     var profile = profileFromOptions(of: cluster, brokers: brokers)
     let accountZones = isAsking ? lookup?.zones() : nil

@@ -1,13 +1,14 @@
-import Services
 import Arguments
 import Bootstrap
 import Catalog
 import Change
-import Delivery
 import Cluster
+import Delivery
 import Diagnostics
 import Operations
+import Platform
 import Rendering
+import Services
 import State
 import Text
 import YAML

@@ -1,4 +1,5 @@
 import Arguments
+import Platform
 import Profile
 import YAML
 

@@ -1,4 +1,5 @@
 import Arguments
+import Platform
 import Verification
 import YAML
 
@@ -82,7 +83,9 @@ extension ProbeResults {
     let commands = probes.compactMap { probe in
       probe.command(clientProperties: clientProperties).map { (probe, $0) }
     }
-    let replies = try ProcessPool.results(to: commands.map(\.1), timeout: Probe.timeoutSeconds)
+    let replies = try commands.map(\.1).concurrentMap(limit: 16) { command throws(FileError) in
+      try command.tool.run(command.arguments, seconds: Probe.timeoutSeconds)
+    }
     for (command, reply) in zip(commands, replies) { record(reply, to: command.0) }
     let endpoints = probes.compactMap { probe -> (Endpoint, at: Endpoint)? in
       guard case .connection(let endpoint) = probe, let address = address(of: endpoint.host) else { return nil }

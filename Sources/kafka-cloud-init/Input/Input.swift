@@ -1,6 +1,7 @@
 import Catalog
 import Cluster
 import Diagnostics
+import Platform
 import Profile
 import Rendering
 import Text

@@ -1,5 +1,6 @@
 import Bootstrap
 import Diagnostics
+import Platform
 import Profile
 import Text
 import YAML

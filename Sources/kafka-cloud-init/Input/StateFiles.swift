@@ -1,4 +1,5 @@
 import Diagnostics
+import Platform
 import State
 
 extension PreviousState {
@@ -26,7 +27,7 @@ extension GeneratedFileSet {
   /// Throws if the directory can't be read. Without its contents, there is no way to tell generated files from the user's files.
   init(in directory: String) throws(FileError) {
     let manifest = "\(directory)/\(RenderManifest.path)"
-    let names = kind(at: directory) == nil ? [] : try kafka_cloud_init.names(in: directory)
+    let names = kind(at: directory) == nil ? [] : try Platform.names(in: directory)
     self.init(manifest: kind(at: manifest) == nil ? nil : try readFile(manifest, .regular), names: names) { path in
       try? readFile("\(directory)/\(path)", .regular)
     }

@@ -1,11 +1,6 @@
 import Arguments
+import Platform
 import Text
-
-#if canImport(Darwin)
-  import Darwin
-#else
-  import Glibc
-#endif
 
 /// The path from within `profiles/` to its parent, with a final slash, if that has `output/`; otherwise empty.
 ///
@@ -18,11 +13,4 @@ func pathToProject(for invocation: Invocation) -> String {
   else { return "" }
   let parent = String(repeating: "../", count: names.count - index)
   return kind(at: "\(parent)output") == nil ? "" : parent
-}
-
-/// The absolute path without symbolic links; nil if there is no such file.
-func canonicalPath(of path: String) -> String? {
-  guard let resolved = unsafe realpath(path, nil) else { return nil }
-  defer { unsafe free(resolved) }
-  return unsafe String(cString: resolved)
 }

@@ -1,3 +1,5 @@
+import Platform
+
 #if canImport(Darwin)
   import Darwin
 #else
@@ -22,20 +24,15 @@ func showInPager(_ text: String) throws(FileError) {
 }
 
 private func send(_ text: String, to pager: String) -> Bool {
-  var ends: [Int32] = [0, 0]
-  guard unsafe pipe(&ends) == 0 else { return false }
-  for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
+  var request: ProcessRequest = ProcessRequest("/bin/sh", ["-c", pager], input: Array(text.utf8))
+  (request.output, request.errors) = (.inherited, .inherited)
   // Exit if the text fits the screen, show colors, and leave the text there.
-  unsafe setenv("LESS", "-FRX \(variable("LESS"))", 1)
-  let started = spawn("/bin/sh", ["-c", pager], input: ends[0], output: STDOUT_FILENO, errors: STDERR_FILENO)
-  close(ends[0])
-  // Ctrl-C is meant for the pager. The write fails only if the user has quit it.
+  request.environment = ["LESS": "-FRX \(variable("LESS"))"]
+  guard let child: ChildProcess = try? ChildProcess(request) else { return false }
+  // Ctrl-C is meant for the pager.
   _ = signal(SIGINT, SIG_IGN)
-  _ = unsafe write(ends[1], text, text.utf8.count)
-  close(ends[1])
-  guard case .success(let process) = started else { return false }
-  var status: Int32 = 0
-  unsafe waitpid(process, &status, 0)
-  // The shell's exit statuses for a command that can't be executed or found (POSIX, "Exit Status for Commands").
-  return ![126, 127].contains(status >> 8)
+  while true {
+    // The shell's exit statuses for a command that can't be executed or found (POSIX, "Exit Status for Commands").
+    if let result: ProcessResult = child.wait(milliseconds: 1_000) { return ![126, 127].contains(result.status) }
+  }
 }

@@ -97,7 +97,7 @@ import Testing
     try render(1, zones: "a")
     try render(3, zones: "abc")
     #expect(try interval() == "1")
-    try scratch.write("stage 1 done\n", to: "output/shop/launched-in")
+    try scratch.write("123456789012 us-east-1\nstage 1 done\n", to: "output/shop/launched-in")
     try render(3, zones: "abc")
     #expect(try scratch.exists("output/shop/broker-3") && interval() == nil)
   }

@@ -11,7 +11,7 @@ import Testing
     for (directory, path) in [("", "team/mine.yaml"), ("team", "mine.yaml"), ("common/bases", "../../team/mine.yaml")] {
       let outcome = try scratch.run(["render", path, "--output", "out"], in: directory)
       #expect(outcome.status == 0)
-      #expect(try scratch.names("\(directory)/out/mine").count == 14)
+      #expect(try scratch.names("\(directory)/out/mine").count == 15)
     }
   }
 

@@ -25,6 +25,7 @@ import Testing
         "dev/iam/session.json",
         "dev/iam/trust.json",
         "dev/index.html",
+        "dev/operator.json",
         "dev/support.sh",
         "dev/topology.svg",
         "dev/variables.sh",
@@ -54,6 +55,7 @@ import Testing
         "prod/iam/session.json",
         "prod/iam/trust.json",
         "prod/index.html",
+        "prod/operator.json",
         "prod/support.sh",
         "prod/topology.svg",
         "prod/variables.sh",
@@ -75,7 +77,8 @@ import Testing
     #expect(outcome.status == 0)
     #expect(
       try scratch.names("\(directory)/dev") == [
-        ".gitattributes", "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh",
+        ".gitattributes", "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "operator.json",
+        "support.sh",
         "topology.svg", "variables.sh",
       ]
     )
@@ -98,7 +101,8 @@ import Testing
     #expect(try scratch.run(["render", "dev", "-o", "\(scratch.url.path)/there"]).status == 0)
     #expect(
       try scratch.names("there/dev") == [
-        ".gitattributes", "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh",
+        ".gitattributes", "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "operator.json",
+        "support.sh",
         "topology.svg", "variables.sh",
       ]
     )
@@ -202,7 +206,8 @@ import Testing
     #expect(try scratch.run(arguments).status == 0)
     #expect(
       try scratch.names("output/other") == [
-        ".gitattributes", "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh",
+        ".gitattributes", "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "operator.json",
+        "support.sh",
         "topology.svg", "variables.sh",
       ]
     )
@@ -224,7 +229,7 @@ import Testing
       try scratch.names("output/a")
         == [
           ".gitattributes", "README.md", "broker-1", "broker-2", "broker-3", "cluster.json", "cluster.sh", "iam",
-          "index.html",
+          "index.html", "operator.json",
           "support.sh", "terraform",
           "topology.svg", "variables.sh",
         ]

@@ -27,7 +27,7 @@ import Testing
   func `an old registry's README and connect name serializers that work`(name: String, isOld: Bool) throws {
     let scratch = try Scratch()
     #expect(try scratch.run(["render", name]).status == 0)
-    for file in ["README.md", "cluster.sh"] {
+    for file in ["README.md", "operator.json"] {
       let text = try scratch.read("output/\(name)/\(file)")
       #expect(text.contains("confluent-kafka 2.6.1") == isOld && text.contains("max.retries") != isOld, "\(file)")
       #expect(text.contains("http.connect.timeout.ms") && text.contains("enable.idempotence"), "\(file)")

@@ -108,11 +108,12 @@ import Testing
     #expect(
       try scratch.names("output/prod") == [
         ".gitattributes", "README.md", "broker-1", "broker-2", "cluster.json", "cluster.sh", "iam", "index.html",
+        "operator.json",
         "support.sh",
         "topology.svg", "variables.sh",
       ]
     )
-    #expect(try scratch.names("elsewhere").count == (path == "output" ? 1 : 11))
+    #expect(try scratch.names("elsewhere").count == (path == "output" ? 1 : 12))
   }
 
   // MARK: Conflicting paths

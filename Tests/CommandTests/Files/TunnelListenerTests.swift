@@ -35,7 +35,7 @@ import Testing
   func `a secured cluster demands credentials in the tunnel`(_ security: String, _ expected: String) throws {
     #expect(try render("tunnel: {}\nsecurity: \(security)").status == 0)
     #expect(try scratch.read("output/shop/broker-1/docker-compose.yml").contains("TUNNEL:\(expected)"))
-    #expect(try scratch.read("output/shop/cluster.sh").contains("\nREGISTRY_PORT='8085'\n"))
+    #expect(try scratch.read("output/shop/operator.json").contains(#""port" : 8085"#))
   }
 
   @Test func `a certificate that the client listener requires is required in the tunnel too`() throws {

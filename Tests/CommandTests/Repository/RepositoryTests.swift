@@ -53,10 +53,14 @@ import Testing
     #expect(outcome.status == 0, "\(outcome.output.prefix(2000))\(outcome.errors)")
   }
 
-  @Test func `no source imports Foundation, which would bloat the static executable`() throws {
+  @Test func `no source imports all of Foundation on Linux, which would bloat the static executable`() throws {
     let sources = try Self.sources().filter { $0.path.hasSuffix(".swift") }
     #expect(sources.count > 30)
-    #expect(try Self.lines(with: #"import\s+(\w+\s+)?Foundation"#) == [])
+    let essentials = "#if canImport(FoundationEssentials)\n  import FoundationEssentials\n#else\n  import Foundation\n"
+    #expect(
+      sources.filter { $0.text.replacing(essentials, with: "").contains(#/import\s+(\w+\s+)?Foundation/#) }.map(\.path)
+        == []
+    )
   }
 
   @Test func `absolute paths start with a standard Linux directory`() throws {
@@ -103,9 +107,10 @@ import Testing
       .filter { !["zookeeper", "controller", "broker"].contains($0) }
     #expect(names.count > 6)
     let use = "(Service|[^\\w)\\]])\\.(\(names.joined(separator: "|")))\\b"
-    // These two files list shell files, such as connect.sh as `.connect`.
+    // The other files have a command, or a shell file, that is named `.connect`.
     let exempt = [
-      "Sources/Generator/Services/", "Sources/Operate/Operations/ClusterScript+Parts.swift",
+      "Sources/Generator/Services/", "Sources/Operate/Operations/Description/OperatorCommand.swift",
+      "Sources/Operate/Operator/Invocation.swift",
       "Sources/Generator/Bootstrap/Node/BootPart+All.swift",
     ]
     #expect(try Self.lines(with: use).filter { line in !exempt.contains(where: line.hasPrefix) } == [])

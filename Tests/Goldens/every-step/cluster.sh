@@ -9,7 +9,6 @@
 NODES='1 kafka-1.example ap-northeast-2a subnet-0aaaaaaaaaaaaaaaa - m4.large brokers resolve:ssm:/aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64
 2 kafka-2.example ap-northeast-2b subnet-0bbbbbbbbbbbbbbbb - m4.large brokers resolve:ssm:/aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64
 3 kafka-3.example ap-northeast-2c subnet-0cccccccccccccccc - m4.large brokers resolve:ssm:/aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64'
-VOTERS='1 2 3'
 METADATA_COPIES=''
 CLUSTER='every-step'
 STACK='kafka-every-step'
@@ -25,7 +24,6 @@ BOUNDARY=''
 IDENTITY='volume'
 CLAIMS='yes'
 RELEASE='5.3.1'
-FINALIZATION=''
 NODE_FIXES='repair_time_indexes a power loss can make Kafka delete whole segments
 wait_if_blank a blank volume can erase all replicas
 has_own_data a volume from a snapshot can erase newer records
@@ -43,99 +41,13 @@ ALARM_STACK=''
 BACKUP_ALARM_PARAMETER=''
 ADVERTISED_PORT='9094'
 ADVERTISED_FIELD='PublicIpAddress'
-CLIENT_EXAMPLES='
-Java (kafka-clients):
-
-    var config = new Properties();
-    config.put("bootstrap.servers", "@SERVERS@");
-    config.put("request.timeout.ms", "10000");
-    config.put("socket.connection.setup.timeout.ms", "3000");
-    config.put("socket.connection.setup.timeout.max.ms", "5000");
-    config.put("metadata.max.age.ms", "10000");
-    config.put("acks", "all");
-    config.put("enable.idempotence", "true");
-    var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
-
-Spring Boot, in application.properties:
-
-    spring.kafka.bootstrap-servers=@SERVERS@
-    spring.kafka.properties.request.timeout.ms=10000
-    spring.kafka.properties.socket.connection.setup.timeout.ms=3000
-    spring.kafka.properties.socket.connection.setup.timeout.max.ms=5000
-    spring.kafka.properties.metadata.max.age.ms=10000
-    spring.kafka.properties.schema.registry.url=http://kafka-1.example:8081,http://kafka-2.example:8081
-    spring.kafka.properties.http.connect.timeout.ms=3000
-    spring.kafka.properties.http.read.timeout.ms=15000
-    spring.kafka.producer.properties.acks=all
-    spring.kafka.producer.properties.enable.idempotence=true
-
-Python (confluent-kafka 1.9 or later):
-
-    from confluent_kafka import Producer
-    config = {
-        "bootstrap.servers": "@SERVERS@",
-        "socket.timeout.ms": "10000",
-        "socket.connection.setup.timeout.ms": "5000",
-        "topic.metadata.refresh.interval.ms": "10000",
-        "metadata.max.age.ms": "900000",
-        "socket.keepalive.enable": "true",
-    }
-    producer = Producer(config | {
-        "acks": "all",
-        "enable.idempotence": "true",
-        "request.timeout.ms": "10000",
-    })
-
-Node.js (@confluentinc/kafka-javascript):
-
-    const { Kafka } = require("@confluentinc/kafka-javascript").KafkaJS;
-    const config = {};
-    const producer = new Kafka().producer({ ...config, "bootstrap.servers": "@SERVERS@" });
-
-Avro in Java (kafka-avro-serializer, from packages.confluent.io/maven), after the Java example:
-
-    config.put("schema.registry.url", "http://kafka-1.example:8081,http://kafka-2.example:8081");
-    config.put("http.connect.timeout.ms", "3000");
-    config.put("http.read.timeout.ms", "15000");
-    config.put("key.serializer", "org.apache.kafka.common.serialization.StringSerializer");
-    config.put("value.serializer", "io.confluent.kafka.serializers.KafkaAvroSerializer");
-    var avroProducer = new KafkaProducer<String, Object>(config);
-
-Avro in Spring Boot, in addition:
-
-    spring.kafka.producer.value-serializer=io.confluent.kafka.serializers.KafkaAvroSerializer
-    spring.kafka.consumer.value-deserializer=io.confluent.kafka.serializers.KafkaAvroDeserializer
-
-Avro in Python (confluent-kafka[avro] 2.6.1):
-
-    from confluent_kafka.schema_registry import SchemaRegistryClient
-    from confluent_kafka.schema_registry.avro import AvroSerializer
-    from confluent_kafka.serialization import MessageField, SerializationContext
-    registry = SchemaRegistryClient({
-        "url": "http://kafka-1.example:8081",
-    })
-    serializer = AvroSerializer(registry, """{"type": "string"}""")
-    def send(topic, value, on_delivery):
-        producer.produce(topic, serializer(value, SerializationContext(topic, MessageField.VALUE)), on_delivery=on_delivery)
-
-This Schema Registry rejects current Avro serializers with `Unrecognized field: schemaType`. Use kafka-avro-serializer 7.9 in Java.
-In Python, use confluent-kafka 2.6.1, which accepts only one URL and no timeout.
-
-Create consumers from `config` too, with a group.id, and in Java with deserializers.
-Check the result of each write, and call flush() before a producer exits.
-Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
-partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.'
-SPRING_SETTINGS=''
-CLIENT_USERS=''
-CLIENT_PROTOCOL='PLAINTEXT'
-CLIENT_PORTS='9094'
+HAS_TUNNEL=''
 ADMITTING_PORTS='29092 9094 8081'
 ADMISSION_ADVICE=''
 AWAITS_CLIENTS=''
 CONNECT_WITHOUT_ROLE=''
 NAMES_CLIENTS='yes'
 NAMES_VPC=''
-DATA_MOUNT='/var/data'
 DECODES_USER_DATA='yes'
 SSH_USER='ec2-user'
 SSH_ADDRESS='PrivateIpAddress'
@@ -150,12 +62,7 @@ TRACKS_RESOURCES=''
 NEEDS_OWN_GROUP='yes'
 WRITES_DNS=''
 NEEDS_DATA=''
-DYNAMIC_QUORUM=''
 BETWEEN_STAGES=''
-MIGRATING=''
-UI='kafka-manager 1 9000 http://localhost:9000 admin KAFKA_MANAGER_PASSWORD'
-MOUNT='/var/data'
-TUNNEL_PORT=''
 RESTORE_REPAIR=''
 GROWTH_STEPS=''
 SCALING_GROUPS=''
@@ -181,7 +88,6 @@ BACKUP_NAME=''
 LIFECYCLE=''
 ROLE_POLICIES='iam/policy*.json'
 EBS_KEYS='default'
-IMAGE_NAMES='al2023-ami-2023.*-x86_64'
 PRIVATE_ZONE=''
 HOSTED_ZONE='Z0123456789ABC'
 IMAGES='Image /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64 module.kafka.terraform_data.image_x86_64'
@@ -195,7 +101,11 @@ STAGE_PLAN=''
 STAGE_REPAIR=''
 STAGE_GROWS=''
 STAGE_ALTERS_QUORUM=''
+VOTERS='1 2 3'
+DYNAMIC_QUORUM=''
+MIGRATING=''
 RESTARTS_ONLY_BROKER=''
+HANDED_OVER='connect status lag logs shell ui tunnel stop start move topics'
 USER_DATA_FILE='user-data.gz.base64'
 PASTED=''
 ACCEPTED_HASHES='1:launch:3578af1f 1:docker-compose.yml:0a96856a 1:acls:e3b0c442 2:launch:3578af1f 2:docker-compose.yml:4d76eec9 2:acls:e3b0c442 3:launch:3578af1f 3:docker-compose.yml:d0dc643f 3:acls:e3b0c442'

@@ -7,7 +7,6 @@
 
 # NODES has the columns broker, host, zone, subnet, address, type, directory and image. A hyphen leaves the choice to AWS.
 NODES='1 kafka.example.com ap-northeast-2a - - m5.large broker-1 resolve:ssm:/aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64'
-VOTERS='1'
 METADATA_COPIES=''
 CLUSTER='no-network'
 STACK='kafka-no-network'
@@ -23,7 +22,6 @@ BOUNDARY=''
 IDENTITY='fixed'
 CLAIMS='yes'
 RELEASE='8.3.0'
-FINALIZATION='sudo kafka-node tool kafka-features --bootstrap-server localhost:29092 upgrade --metadata 4.3 --feature transaction.version=2 --feature group.version=1 --feature share.version=1 --feature streams.version=1'
 NODE_FIXES='repair_time_indexes a power loss can make Kafka delete whole segments
 xfs_spaceman Kafka restarts on a full disk, and erases records
 has_free_space Kafka starts on a full disk after a power loss'
@@ -40,98 +38,13 @@ ALARM_STACK=''
 BACKUP_ALARM_PARAMETER=''
 ADVERTISED_PORT=''
 ADVERTISED_FIELD=''
-CLIENT_EXAMPLES='
-Java (kafka-clients):
-
-    var config = new Properties();
-    config.put("bootstrap.servers", "@SERVERS@");
-    config.put("request.timeout.ms", "10000");
-    config.put("socket.connection.setup.timeout.ms", "3000");
-    config.put("socket.connection.setup.timeout.max.ms", "5000");
-    config.put("metadata.max.age.ms", "10000");
-    config.put("acks", "all");
-    config.put("enable.idempotence", "true");
-    var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
-
-Spring Boot, in application.properties:
-
-    spring.kafka.bootstrap-servers=@SERVERS@
-    spring.kafka.properties.request.timeout.ms=10000
-    spring.kafka.properties.socket.connection.setup.timeout.ms=3000
-    spring.kafka.properties.socket.connection.setup.timeout.max.ms=5000
-    spring.kafka.properties.metadata.max.age.ms=10000
-    spring.kafka.properties.schema.registry.url=http://kafka.example.com:8081
-    spring.kafka.properties.http.connect.timeout.ms=3000
-    spring.kafka.properties.http.read.timeout.ms=15000
-    spring.kafka.producer.properties.acks=all
-    spring.kafka.producer.properties.enable.idempotence=true
-
-Python (confluent-kafka 1.9 or later):
-
-    from confluent_kafka import Producer
-    config = {
-        "bootstrap.servers": "@SERVERS@",
-        "socket.timeout.ms": "10000",
-        "socket.connection.setup.timeout.ms": "5000",
-        "topic.metadata.refresh.interval.ms": "10000",
-        "metadata.max.age.ms": "900000",
-        "socket.keepalive.enable": "true",
-    }
-    producer = Producer(config | {
-        "acks": "all",
-        "enable.idempotence": "true",
-        "request.timeout.ms": "10000",
-    })
-
-Node.js (@confluentinc/kafka-javascript):
-
-    const { Kafka } = require("@confluentinc/kafka-javascript").KafkaJS;
-    const config = {};
-    const producer = new Kafka().producer({ ...config, "bootstrap.servers": "@SERVERS@" });
-
-Avro in Java (kafka-avro-serializer, from packages.confluent.io/maven), after the Java example:
-
-    config.put("schema.registry.url", "http://kafka.example.com:8081");
-    config.put("http.connect.timeout.ms", "3000");
-    config.put("http.read.timeout.ms", "15000");
-    config.put("key.serializer", "org.apache.kafka.common.serialization.StringSerializer");
-    config.put("value.serializer", "io.confluent.kafka.serializers.KafkaAvroSerializer");
-    var avroProducer = new KafkaProducer<String, Object>(config);
-
-Avro in Spring Boot, in addition:
-
-    spring.kafka.producer.value-serializer=io.confluent.kafka.serializers.KafkaAvroSerializer
-    spring.kafka.consumer.value-deserializer=io.confluent.kafka.serializers.KafkaAvroDeserializer
-
-Avro in Python (confluent-kafka[avro] 2.16):
-
-    from confluent_kafka.schema_registry import SchemaRegistryClient
-    from confluent_kafka.schema_registry.avro import AvroSerializer
-    from confluent_kafka.serialization import MessageField, SerializationContext
-    registry = SchemaRegistryClient({
-        "url": "http://kafka.example.com:8081",
-        "timeout": 5,
-        "max.retries": 1,
-    })
-    serializer = AvroSerializer(registry, """{"type": "string"}""")
-    def send(topic, value, on_delivery):
-        producer.produce(topic, serializer(value, SerializationContext(topic, MessageField.VALUE)), on_delivery=on_delivery)
-
-Create consumers from `config` too, with a group.id, and in Java with deserializers.
-Check the result of each write, and call flush() before a producer exits.
-Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
-partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.'
-SPRING_SETTINGS=''
-CLIENT_USERS=''
-CLIENT_PROTOCOL='PLAINTEXT'
-CLIENT_PORTS=''
+HAS_TUNNEL='yes'
 ADMITTING_PORTS='29092 8081 8082'
 ADMISSION_ADVICE='To admit an application, add its security group, prefix list or CIDR block to `network.clients` in the profile, or `vpc` for the whole VPC, and render again.'
 AWAITS_CLIENTS='yes'
 CONNECT_WITHOUT_ROLE=''
 NAMES_CLIENTS=''
 NAMES_VPC=''
-DATA_MOUNT='/data'
 DECODES_USER_DATA='yes'
 SSH_USER='ec2-user'
 SSH_ADDRESS='PublicIpAddress'
@@ -146,19 +59,7 @@ TRACKS_RESOURCES='yes'
 NEEDS_OWN_GROUP=''
 WRITES_DNS='yes'
 NEEDS_DATA=''
-DYNAMIC_QUORUM=''
 BETWEEN_STAGES=''
-MIGRATING=''
-UI='kafka-ui 1 8080 http://localhost:8080 admin KAFKA_UI_PASSWORD'
-MOUNT='/data'
-TUNNEL_PORT='9092'
-TUNNEL_BROKERS='1 9092'
-TUNNEL_SERVERS='localhost:9092'
-CREATES_TOPICS=''
-LIBRDKAFKA_NOTE=''
-REGISTRY_PORT='8081'
-REGISTRY_SCHEME='http'
-REGISTRY_BROKERS='1'
 RESTORE_REPAIR=''
 GROWTH_STEPS=''
 SCALING_GROUPS='no-network-broker-1 1 '
@@ -182,7 +83,6 @@ BACKUP_NAME=''
 LIFECYCLE=''
 ROLE_POLICIES=''
 EBS_KEYS='default'
-IMAGE_NAMES='al2023-ami-2023.*-x86_64'
 PRIVATE_ZONE=''
 HOSTED_ZONE=''
 IMAGES='Image /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64 module.kafka.terraform_data.image_x86_64'
@@ -196,7 +96,11 @@ STAGE_PLAN=''
 STAGE_REPAIR=''
 STAGE_GROWS=''
 STAGE_ALTERS_QUORUM=''
+VOTERS='1'
+DYNAMIC_QUORUM=''
+MIGRATING=''
 RESTARTS_ONLY_BROKER=''
+HANDED_OVER='connect status lag logs shell ui tunnel stop start move topics'
 USER_DATA_FILE='user-data.gz.base64'
 PASTED=''
 ACCEPTED_HASHES='1:launch:23c9eb38 1:docker-compose.yml:8041099f 1:acls:e3b0c442'

@@ -9,7 +9,6 @@
 NODES='1 kafka-1.example.internal eu-west-1a - - m5.large broker-1 resolve:ssm:/aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64
 2 kafka-2.example.internal eu-west-1b - - m5.large broker-2 resolve:ssm:/aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64
 3 kafka-3.example.internal eu-west-1c - - m5.large broker-3 resolve:ssm:/aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64'
-VOTERS='1 2 3'
 METADATA_COPIES='1 2 3'
 CLUSTER='secured-kraft'
 STACK='kafka-secured-kraft'
@@ -25,7 +24,6 @@ BOUNDARY=''
 IDENTITY='fixed'
 CLAIMS='yes'
 RELEASE='8.3.0'
-FINALIZATION='sudo kafka-node tool kafka-features --bootstrap-server broker:29094 --command-config /etc/kafka/secrets/client.properties upgrade --metadata 4.3 --feature transaction.version=2 --feature group.version=1 --feature share.version=1 --feature streams.version=1'
 NODE_FIXES='repair_time_indexes a power loss can make Kafka delete whole segments
 SIGNATURE= a node accepts a forged CA
 xfs_spaceman Kafka restarts on a full disk, and erases records
@@ -46,113 +44,13 @@ ALARM_STACK=''
 BACKUP_ALARM_PARAMETER=''
 ADVERTISED_PORT=''
 ADVERTISED_FIELD=''
-CLIENT_EXAMPLES='
-kcat and the Python and Node.js clients need librdkafka 2.6.1 or later for SCRAM with Kafka 4.3. Older versions, as in
-Debian 12 and Ubuntu 24.04, report "invalid credentials" for a correct password. Check with kcat -V. To upgrade, install
-librdkafka1 from the Confluent APT repository, or get the client from Homebrew, PyPI or npm.
-
-Java (kafka-clients):
-
-    var config = new Properties();
-    config.load(new FileReader("client.properties"));
-    config.put("bootstrap.servers", "@SERVERS@");
-    config.put("request.timeout.ms", "10000");
-    config.put("socket.connection.setup.timeout.ms", "3000");
-    config.put("socket.connection.setup.timeout.max.ms", "5000");
-    config.put("metadata.max.age.ms", "10000");
-    config.put("acks", "all");
-    config.put("enable.idempotence", "true");
-    var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
-
-Spring Boot, in application.properties:
-
-    spring.config.import=file:spring.properties
-
-Python (confluent-kafka 1.9 or later):
-
-    from confluent_kafka import Producer
-    config = dict(line.strip().split("=", 1) for line in open("kcat.conf"))
-    config |= {
-        "bootstrap.servers": "@SERVERS@",
-        "socket.timeout.ms": "10000",
-        "socket.connection.setup.timeout.ms": "5000",
-        "topic.metadata.refresh.interval.ms": "10000",
-        "metadata.max.age.ms": "900000",
-        "socket.keepalive.enable": "true",
-    }
-    producer = Producer(config | {
-        "acks": "all",
-        "enable.idempotence": "true",
-        "request.timeout.ms": "10000",
-    })
-
-Node.js (@confluentinc/kafka-javascript):
-
-    const { Kafka } = require("@confluentinc/kafka-javascript").KafkaJS;
-    const config = Object.fromEntries(require("fs").readFileSync("kcat.conf", "utf8").trim().split("\n").map(line => line.split(/=(.*)/, 2)));
-    const producer = new Kafka().producer({ ...config, "bootstrap.servers": "@SERVERS@" });
-
-Avro in Java (kafka-avro-serializer, from packages.confluent.io/maven), after the Java example:
-
-    config.put("schema.registry.url", "https://kafka-1.example.internal:8085,https://kafka-2.example.internal:8085,https://kafka-3.example.internal:8085");
-    config.put("http.connect.timeout.ms", "3000");
-    config.put("http.read.timeout.ms", "15000");
-    config.put("schema.registry.ssl.endpoint.identification.algorithm", "https");
-    config.put("schema.registry.ssl.truststore.type", "PEM");
-    config.put("schema.registry.ssl.truststore.location", "ca.pem");
-    config.put("schema.registry.ssl.keystore.type", "PEM");
-    config.put("schema.registry.ssl.keystore.location", "@USER@.pem");
-    config.put("key.serializer", "org.apache.kafka.common.serialization.StringSerializer");
-    config.put("value.serializer", "io.confluent.kafka.serializers.KafkaAvroSerializer");
-    var avroProducer = new KafkaProducer<String, Object>(config);
-
-Avro in Spring Boot, in addition:
-
-    spring.kafka.producer.value-serializer=io.confluent.kafka.serializers.KafkaAvroSerializer
-    spring.kafka.consumer.value-deserializer=io.confluent.kafka.serializers.KafkaAvroDeserializer
-
-Avro in Python (confluent-kafka[avro] 2.16):
-
-    from confluent_kafka.schema_registry import SchemaRegistryClient
-    from confluent_kafka.schema_registry.avro import AvroSerializer
-    from confluent_kafka.serialization import MessageField, SerializationContext
-    registry = SchemaRegistryClient({
-        "url": "https://kafka-1.example.internal:8085,https://kafka-2.example.internal:8085,https://kafka-3.example.internal:8085",
-        "timeout": 5,
-        "max.retries": 1,
-        "ssl.ca.location": "ca.pem",
-        "ssl.certificate.location": "@USER@.pem",
-        "ssl.key.location": "@USER@.pem",
-    })
-    serializer = AvroSerializer(registry, """{"type": "string"}""")
-    def send(topic, value, on_delivery):
-        producer.produce(topic, serializer(value, SerializationContext(topic, MessageField.VALUE)), on_delivery=on_delivery)
-
-Create consumers from `config` too, with a group.id, and in Java with deserializers.
-Check the result of each write, and call flush() before a producer exits.
-Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
-partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.'
-SPRING_SETTINGS='spring.kafka.bootstrap-servers=@SERVERS@
-spring.kafka.properties.request.timeout.ms=10000
-spring.kafka.properties.socket.connection.setup.timeout.ms=3000
-spring.kafka.properties.socket.connection.setup.timeout.max.ms=5000
-spring.kafka.properties.metadata.max.age.ms=10000
-spring.kafka.properties.schema.registry.url=https://kafka-1.example.internal:8085,https://kafka-2.example.internal:8085,https://kafka-3.example.internal:8085
-spring.kafka.properties.http.connect.timeout.ms=3000
-spring.kafka.properties.http.read.timeout.ms=15000
-spring.kafka.properties.schema.registry.ssl.endpoint.identification.algorithm=https
-spring.kafka.producer.properties.acks=all
-spring.kafka.producer.properties.enable.idempotence=true'
-CLIENT_USERS='client first'
-CLIENT_PROTOCOL='SASL_SSL'
-CLIENT_PORTS='9094'
+HAS_TUNNEL=''
 ADMITTING_PORTS='9094 8085'
 ADMISSION_ADVICE=''
 AWAITS_CLIENTS=''
 CONNECT_WITHOUT_ROLE=''
 NAMES_CLIENTS=''
 NAMES_VPC=''
-DATA_MOUNT='/data'
 DECODES_USER_DATA='yes'
 SSH_USER='ec2-user'
 SSH_ADDRESS='PublicIpAddress'
@@ -167,12 +65,7 @@ TRACKS_RESOURCES='yes'
 NEEDS_OWN_GROUP=''
 WRITES_DNS='yes'
 NEEDS_DATA=''
-DYNAMIC_QUORUM=''
 BETWEEN_STAGES=''
-MIGRATING=''
-UI='kafka-ui 1 8080 https://localhost:8080 admin KAFKA_UI_PASSWORD'
-MOUNT='/data'
-TUNNEL_PORT=''
 RESTORE_REPAIR=''
 GROWTH_STEPS=''
 PARAMETERS='Vpc Clients SubnetEuWest1a:eu-west-1a SubnetEuWest1b:eu-west-1b SubnetEuWest1c:eu-west-1c Broker1VolumeId:1 Broker2VolumeId:2 Broker3VolumeId:3 AuthorityKeyId:key'
@@ -199,7 +92,6 @@ BACKUP_NAME=''
 LIFECYCLE=''
 ROLE_POLICIES=''
 EBS_KEYS='default'
-IMAGE_NAMES='al2023-ami-2023.*-x86_64'
 PRIVATE_ZONE=''
 HOSTED_ZONE=''
 IMAGES='Image /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64 module.kafka.terraform_data.image_x86_64'
@@ -213,7 +105,11 @@ STAGE_PLAN=''
 STAGE_REPAIR=''
 STAGE_GROWS=''
 STAGE_ALTERS_QUORUM=''
+VOTERS='1 2 3'
+DYNAMIC_QUORUM=''
+MIGRATING=''
 RESTARTS_ONLY_BROKER=''
+HANDED_OVER='connect status lag logs shell ui tunnel stop start move topics renew authority upload-bundle'
 USER_DATA_FILE='user-data.gz.base64'
 PASTED=''
 ACCEPTED_HASHES='1:launch:b3bf8315 1:docker-compose.yml:ecbab2f6 1:acls:b0a56f3b 2:launch:d7a4ac40 2:docker-compose.yml:7ce9ff91 2:acls:b0a56f3b 3:launch:d8a42f16 3:docker-compose.yml:ae49189a 3:acls:b0a56f3b'

@@ -7,7 +7,6 @@
 
 # NODES has the columns broker, host, zone, subnet, address, type, directory and image. A hyphen leaves the choice to AWS.
 NODES='1 kafka.example.com - - - m5.xlarge broker-1 resolve:ssm:/aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64'
-VOTERS='1'
 METADATA_COPIES=''
 CLUSTER='secured-zookeeper'
 STACK='kafka-secured-zookeeper'
@@ -23,7 +22,6 @@ BOUNDARY=''
 IDENTITY='fixed'
 CLAIMS=''
 RELEASE='5.3.1'
-FINALIZATION=''
 NODE_FIXES='repair_time_indexes a power loss can make Kafka delete whole segments'
 BOOT_FIXES=''
 INDEX_REPAIR='repair_time_indexes'
@@ -38,70 +36,13 @@ ALARM_STACK=''
 BACKUP_ALARM_PARAMETER=''
 ADVERTISED_PORT=''
 ADVERTISED_FIELD=''
-CLIENT_EXAMPLES='
-Java (kafka-clients):
-
-    var config = new Properties();
-    config.load(new FileReader("client.properties"));
-    config.put("bootstrap.servers", "@SERVERS@");
-    config.put("request.timeout.ms", "10000");
-    config.put("socket.connection.setup.timeout.ms", "3000");
-    config.put("socket.connection.setup.timeout.max.ms", "5000");
-    config.put("metadata.max.age.ms", "10000");
-    config.put("acks", "all");
-    config.put("enable.idempotence", "true");
-    var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
-
-Spring Boot, in application.properties:
-
-    spring.config.import=file:spring.properties
-
-Python (confluent-kafka 1.9 or later):
-
-    from confluent_kafka import Producer
-    config = dict(line.strip().split("=", 1) for line in open("kcat.conf"))
-    config |= {
-        "bootstrap.servers": "@SERVERS@",
-        "socket.timeout.ms": "10000",
-        "socket.connection.setup.timeout.ms": "5000",
-        "topic.metadata.refresh.interval.ms": "10000",
-        "metadata.max.age.ms": "900000",
-        "socket.keepalive.enable": "true",
-    }
-    producer = Producer(config | {
-        "acks": "all",
-        "enable.idempotence": "true",
-        "request.timeout.ms": "10000",
-    })
-
-Node.js (@confluentinc/kafka-javascript):
-
-    const { Kafka } = require("@confluentinc/kafka-javascript").KafkaJS;
-    const config = Object.fromEntries(require("fs").readFileSync("kcat.conf", "utf8").trim().split("\n").map(line => line.split(/=(.*)/, 2)));
-    const producer = new Kafka().producer({ ...config, "bootstrap.servers": "@SERVERS@" });
-
-Create consumers from `config` too, with a group.id, and in Java with deserializers.
-Check the result of each write, and call flush() before a producer exits.
-Java and librdkafka hash the same key to different partitions. For a new topic that Java writes too, set
-partitioner=murmur2_random in librdkafka producers. On an existing topic, that would move their keys.'
-SPRING_SETTINGS='spring.kafka.bootstrap-servers=@SERVERS@
-spring.kafka.properties.request.timeout.ms=10000
-spring.kafka.properties.socket.connection.setup.timeout.ms=3000
-spring.kafka.properties.socket.connection.setup.timeout.max.ms=5000
-spring.kafka.properties.metadata.max.age.ms=10000
-spring.kafka.producer.properties.acks=all
-spring.kafka.producer.properties.enable.idempotence=true'
-CLIENT_USERS='orders -
-report -'
-CLIENT_PROTOCOL='SASL_SSL'
-CLIENT_PORTS='9094'
+HAS_TUNNEL=''
 ADMITTING_PORTS='9094'
 ADMISSION_ADVICE=''
 AWAITS_CLIENTS=''
 CONNECT_WITHOUT_ROLE=''
 NAMES_CLIENTS=''
 NAMES_VPC=''
-DATA_MOUNT='/data'
 DECODES_USER_DATA='yes'
 SSH_USER='ec2-user'
 SSH_ADDRESS='PublicIpAddress'
@@ -116,12 +57,7 @@ TRACKS_RESOURCES=''
 NEEDS_OWN_GROUP=''
 WRITES_DNS='yes'
 NEEDS_DATA=''
-DYNAMIC_QUORUM=''
 BETWEEN_STAGES=''
-MIGRATING=''
-UI='kafka-manager 1 9000 http://localhost:9000 admin KAFKA_MANAGER_PASSWORD'
-MOUNT='/data'
-TUNNEL_PORT=''
 RESTORE_REPAIR=''
 GROWTH_STEPS=''
 SCALING_GROUPS=''
@@ -145,7 +81,6 @@ BACKUP_NAME=''
 LIFECYCLE=''
 ROLE_POLICIES='iam/policy*.json'
 EBS_KEYS='default'
-IMAGE_NAMES='al2023-ami-2023.*-x86_64'
 PRIVATE_ZONE=''
 HOSTED_ZONE=''
 IMAGES='Image /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64 module.kafka.terraform_data.image_x86_64'
@@ -159,7 +94,11 @@ STAGE_PLAN=''
 STAGE_REPAIR=''
 STAGE_GROWS=''
 STAGE_ALTERS_QUORUM=''
+VOTERS='1'
+DYNAMIC_QUORUM=''
+MIGRATING=''
 RESTARTS_ONLY_BROKER=''
+HANDED_OVER='connect status lag logs shell ui tunnel stop start move topics renew upload-bundle'
 USER_DATA_FILE='user-data.gz.base64'
 PASTED=''
 ACCEPTED_HASHES='1:launch:492c172c 1:docker-compose.yml:f61be86a 1:acls:9081ca2f'

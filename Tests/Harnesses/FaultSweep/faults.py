@@ -32,7 +32,8 @@ def unlisted(call: Call, state: State, start: State, world: World) -> Answer | N
         codes = {"get-command-invocation": "InvocationDoesNotExist", "get-parameter": "ParameterNotFound", "send-command": "InvalidInstanceId"}
         if operation in codes:
             return error(call, state, codes[operation], "")
-        return Answer(state) if operation == "describe-instance-information" else None
+        empty = b'{"InstanceInformationList": []}' if call.wants_json else b""
+        return Answer(state, output=empty) if operation == "describe-instance-information" else None
     if operation.startswith(("describe-", "get-", "list-")):
         empty, true = world.answer(call, world.blank), world.answer(call, state)
         return dataclasses.replace(empty, state=state, denials="") if (empty.status, empty.output) != (true.status, true.output) else None

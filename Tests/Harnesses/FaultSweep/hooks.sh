@@ -34,5 +34,6 @@ if [ "${CHECKPOINT_BUILTIN-}" ]; then
   BASH_COMPAT=5.0
   enable -f "$CHECKPOINT_BUILTIN" checkpoint
   set -o functrace
-  trap 'last_status=$?; if checkpoint is-due; then describe_shell "$@"; checkpoint; fi' DEBUG
+  # A copy resumes in a directory that has been deleted and restored since.
+  trap 'last_status=$?; if checkpoint is-due; then describe_shell "$@"; checkpoint; cd "$PWD"; fi' DEBUG
 fi

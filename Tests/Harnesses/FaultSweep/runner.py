@@ -3,6 +3,7 @@ import collections
 import contextlib
 import copy
 import dataclasses
+import json
 import os
 import pathlib
 import re
@@ -173,8 +174,8 @@ class Runner:
                     call, streams = receive(cleanup.enter_context(connection), self.listeners[ready[0]], cleanup)
                     if call is None:
                         continue
-                    # These numbers differ between two runs. So do the IDs of new resources, if parallel calls came in another order.
-                    text = inventory.masked(SCRATCH.sub("", re.sub(r"(process|--command-id) \d+", "", str(call))), run.start.state.inventory)
+                    # These numbers and a new CA's hash differ between two runs. So do the IDs of new resources, if parallel calls came in another order.
+                    text = inventory.masked(SCRATCH.sub("", re.sub(r"(process|--command-id) \d+|_ca [0-9a-f]{64}", "", str(call))), run.start.state.inventory)
                     identity = text, counts[text]
                     counts[text] += 1
                     fault = fault if fault == "expires" else (schedule or {}).get(identity)
@@ -227,7 +228,7 @@ class Runner:
         if operation == "delete-parameter":
             run.end = dataclasses.replace(run.end, lock=None)
             return Answer(state)
-        return Answer(state, output=f"{lock}\n".encode())
+        return Answer(state, output=(json.dumps({"Parameter": {"Value": lock}}) if call.wants_json else f"{lock}\n").encode())
 
     def watch(self, run: Run, answer: Answer) -> None:
         run.violations += answer.denials.splitlines()

@@ -29,6 +29,11 @@ class Call:
     environment: dict[str, str] = dataclasses.field(compare=False)
     input: bytes = b""
 
+    @property
+    def wants_json(self) -> bool:
+        """kafka-cloud-init asks for whole replies, and cluster.sh for the text of a query."""
+        return self.words[-2:] == ("--output", "json")
+
     def __str__(self) -> str:
         return " ".join(" ".join(self.words).split())
 
@@ -53,7 +58,7 @@ class Answer:
 
 
 class World:
-    def __init__(self, directory: pathlib.Path, cleanup: contextlib.ExitStack) -> None:
+    def __init__(self, directory: pathlib.Path, program: str, cleanup: contextlib.ExitStack) -> None:
         self.cleanup, self.tools, self.lab = cleanup, directory / "api", directory / "lab"
         self.home, self.denials = directory / "home", directory / "denied-calls"
         for path in self.tools, self.lab / "node", self.home / "tmp":
@@ -66,7 +71,7 @@ class World:
             "AWS_EC2_METADATA_DISABLED": "true", "AWS_MAX_ATTEMPTS": "1", "NO_PROXY": "127.0.0.1", "HOME": str(self.home), "LC_ALL": "C",
             "BASH_ENV": f"{server.parts}/callers.sh", "CLUSTER": CLUSTER, "DENIED_CALLS": str(self.denials), "LAB": str(self.lab),
             "LOCAL_AWS": str(self.tools), "PATH": f"{server.parts}/nodes:{server.parts}/bin:{self.tools}:{os.environ['PATH']}",
-            "PATIENCE": "0", "CALM": "0", "RENDERED_FILES": f"{self.home}/output/{CLUSTER}",
+            "PATIENCE": "0", "CALM": "0", "RENDERED_FILES": f"{self.home}/output/{CLUSTER}", "KAFKA_CLOUD_INIT": program,
         }
         # The resident CLI must not find the user's credentials or endpoint.
         for name in [name for name in os.environ if name.startswith("AWS_")]:

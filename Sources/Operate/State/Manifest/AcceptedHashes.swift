@@ -18,7 +18,7 @@ package struct AcceptedHashes: Sendable {
     case acls
   }
 
-  /// Removes the lines that list accepted hashes from the text of a render manifest or `cluster.sh`.
+  /// Removes the lines that list accepted hashes from the text of a render manifest, `cluster.sh` or its description.
   package static func removed(from record: [UInt8]) -> [UInt8] {
     var historyEnd: String?
     let others = record.lines.filter { line in
@@ -30,6 +30,7 @@ package struct AcceptedHashes: Sendable {
       if text.bytewise.hasSuffix("\"\(historyKey)\": [") { historyEnd = text.prefix(before: "\"") + "]" }
       return !text.bytewise.hasPrefix("ACCEPTED_HASHES=") && !text.bytewise.hasPrefix("EARLIER_USER_DATA=")
         && !text.bytewise.contains("\"\(prefix)") && !text.bytewise.hasPrefix("  \"\(Lineage.userDataKey)")
+        && !text.bytewise.hasPrefix(#"  "earlierHashes""#)
     }
     return Array(others.joined(separator: [UInt8(ascii: "\n")]))
   }

@@ -137,7 +137,7 @@ package struct Lineage: Sendable {
   }
 
   /// Hashes the header, the bundle's name and the files that a restart can update, as `hash_user_data` in rendered.sh does.
-  private static func hash(ofUserData document: [UInt8]) -> String {
+  package static func hash(ofUserData document: [UInt8]) -> String {
     let lines = AcceptedHashes.lines(ofUserData: document).enumerated().filter { index, line in
       index == 1 || line.isUpdatable || line.text.utf8.drop { $0 == UInt8(ascii: " ") }.starts(with: "BUNDLE=".utf8)
     }
@@ -145,7 +145,7 @@ package struct Lineage: Sendable {
   }
 
   /// A line of user-data as it would be if no file were encoded, like `decode_files` in rendered.sh.
-  private static func plainText(of line: Substring) -> String {
+  package static func plainText(of line: Substring) -> String {
     if line == "  encoding: gz+b64" { return "" }
     guard let encoded: Substring = line.removingPrefix("  content: "),
       let content: [UInt8] = decodedBase64(Array(encoded.utf8)).flatMap(gunzipped)

@@ -175,7 +175,7 @@ def grown(lab: Lab) -> None:
     code, said = first.run("kafka-node tool kafka-features upgrade --feature kraft.version=1 && "
                            f"printf %s {compose} > /etc/kafka-node/docker-compose.yml && kafka-node stop && kafka-node boot")
     expect(code, 0, f"the first stage ({said[-800:]})")
-    (lab.profile.folder / lab.profile.name / "launched-in").write_text("stage 1 started\nstage 1 done\n")
+    (lab.profile.folder / lab.profile.name / "launched-in").write_text("123456789012 us-east-1\nstage 1 started\nstage 1 done\n")
     added = [lab.machine(node, slot=node.id - 1) for node in lab.profile.render(*growing(3))[1:]]
     for machine in added:
         machine.attach(lab.volume())

@@ -1,6 +1,7 @@
 """Runs the client code that `cluster.sh connect` prints, unedited, as a producer and a consumer in Java and in Python."""
 import collections
 import contextlib
+import json
 import pathlib
 import re
 import subprocess
@@ -21,6 +22,12 @@ CLIENT_VERSION = "4.3.1"
 
 def example(printed: str, title: str) -> str:
     return textwrap.dedent(re.search(rf"^{title}\b.*:\n\n((?:    .*\n)+)", printed, re.M)[1])
+
+
+def rendered(output: pathlib.Path, servers: str) -> str:
+    """What `connect` would print for the cluster in this output directory."""
+    lines = json.loads((output / "operator.json").read_text())["clients"]["examples"]
+    return "".join(f"{line}\n" for line in lines).replace("@SERVERS@", servers)
 
 
 def java() -> list[str]:

@@ -5,7 +5,7 @@ import shlex
 import shutil
 import subprocess
 
-from .places import checkout, sh
+from .places import checkout, program, sh
 
 HARNESS = checkout / "Tests/Harnesses/LocalAWS"
 IMAGE = "ami-0123456789abcdef0"
@@ -28,7 +28,7 @@ class LocalAPI:
         self.environment = os.environ | account | {"AWS_ENDPOINT_URL": f"http://127.0.0.1:{self.port}", "PATH": f"{lab}/api:{os.environ['PATH']}"}
         # For cluster.sh, whose calls are evaluated against the operator's policy.
         self.operator_environment = self.environment | {
-            "LAB": str(lab), "CLUSTER": cluster, "LOCAL_AWS": f"{lab}/api", "DENIED_CALLS": f"{lab}/denied-calls",
+            "KAFKA_CLOUD_INIT": str(program), "LAB": str(lab), "CLUSTER": cluster, "LOCAL_AWS": f"{lab}/api", "DENIED_CALLS": f"{lab}/denied-calls",
             "BASH_ENV": f"{HARNESS}/callers.sh", "PATH": f"{HARNESS}/bin:{self.environment['PATH']}"}
 
     def close(self) -> None:

@@ -64,9 +64,9 @@ refuse_backup() {
 print_fitting_commit() {
   local setting=REQUIRES=$1 commit
   if [[ $1 = during/* ]]; then setting=STAGE_NAME=${1#*/}; fi
-  for commit in $(git log --all --format=%h -- cluster.sh 2> /dev/null); do
-    git show "$commit:./cluster.sh" 2> /dev/null | tr -d "'" | grep -xF "$setting" > /dev/null || continue
-    log "Commit $commit has files that fit: git -C $(printf %q "$PWD") restore --source $commit -- . ':!launched-in' ':!*.tfstate*'"
+  for commit in $(git -C "$output_directory" log --all --format=%h -- cluster.sh 2> /dev/null); do
+    git -C "$output_directory" show "$commit:./cluster.sh" 2> /dev/null | tr -d "'" | grep -xF "$setting" > /dev/null || continue
+    log "Commit $commit has files that fit: git -C $(printf %q "$output_directory") restore --source $commit -- . ':!launched-in' ':!*.tfstate*'"
     return
   done
 }

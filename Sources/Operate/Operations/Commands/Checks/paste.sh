@@ -269,3 +269,10 @@ report_termination() {
   report_repair "Set its data volume aside, and delete it once you know that no records are missing:" \
     "aws ec2 delete-tags --region $REGION --resources $disk --tags Key=kafka-broker-id Key=kafka-backup"
 }
+
+# Prints the instances that have no data volume, and are in a zone where no broker lacks an instance.
+stray_instances() {
+  local broker zones=''
+  for broker in $(missing_brokers); do zones="$zones $(data_zone "$broker")"; done
+  instances id broker=None disk=None "zone!=$zones"
+}

@@ -8,11 +8,6 @@ terminate_instances() {
   aws ec2 terminate-instances --instance-ids $1 > /dev/null
 }
 
-stop_instances() {
-  require_planned stop "$1"
-  aws ec2 stop-instances --instance-ids $1 > /dev/null
-}
-
 # detach_volume VOLUME [--force]
 detach_volume() {
   require_planned detach "$1"
@@ -28,16 +23,6 @@ delete_volume() {
 remove_tags() {
   require_planned untag "$1"
   aws ec2 delete-tags --resources $1 --tags $(printf 'Key=%s ' "${@:2}")
-}
-
-suspend_health_checks() {
-  require_planned suspend "$1"
-  aws autoscaling suspend-processes --auto-scaling-group-name "$1" --scaling-processes HealthCheck ReplaceUnhealthy
-}
-
-disable_alarms() {
-  require_planned suspend "$1"
-  aws cloudwatch disable-alarm-actions --alarm-names $1
 }
 
 # The lock belongs to the running command, and is in no plan.

@@ -3,6 +3,7 @@ set -euo pipefail
 self=$0
 if [[ $self != */* ]]; then self=./$self; fi
 cd "$(dirname "$0")"
+output_directory=$PWD
 # PATIENCE is how long to wait for the brokers, and CALM how long they must then stay healthy. Both are in seconds.
 PATIENCE=${PATIENCE:-2400}
 CALM=${CALM:-30}

@@ -10,16 +10,43 @@ remember() {
   is_approved || { echo "$1" >> "$scratch/plan/history" && return; }
   file=$(history_file)
   if [[ -e prepared-in && $file = launched-in ]]; then
-    saved_history | awk '!seen[$0]++' > launched-in.new
-    mv launched-in.new launched-in
-    rm prepared-in
+    replace_history launched-in awk '!seen[$0]++' <(saved_history)
+    rm "$output_directory/prepared-in"
   fi
   for line in "$ACCOUNT $REGION" "$1"; do grep -qsxF -e "$line" "$file" || echo "$line" >> "$file"; done
+}
+
+# replace_history FILE COMMAND...: the command prints the new lines.
+replace_history() { "${@:2}" > "$output_directory/$1.new" && mv "$output_directory/$1.new" "$output_directory/$1"; }
+
+# `render` replaces the output directory, even while a command runs. So a command works on a copy of the rendered files, which links to
+# the files that it writes.
+enter_copy() {
+  local file files=() copy=$scratch/output/$CLUSTER
+  for file in broker* autoscaling iam acls topics bundle.sh ./*.json ./*.yaml; do
+    if [ -e "$file" ]; then files+=("$file"); fi
+  done
+  mkdir -p "$copy"
+  cp -RL ${files[@]+"${files[@]}"} "${0##*/}" "$copy"
+  ln -s "$output_directory"/{launched-in,prepared-in,terraform} "$copy"
+  cd "$copy" || exit
 }
 
 remember_identity() {
   remember "$ACCOUNT $REGION"
   if [ "$CLUSTER_ID" ]; then remember "id $CLUSTER_ID"; fi
+}
+
+check_history() {
+  local file line
+  for file in launched-in prepared-in; do
+    if [ ! -s $file ]; then continue; fi
+    line=$(sed -nE '/^(<{7}|[|]{7}|={7}|>{7})/=' $file | first)
+    [ -z "$line" ] ||
+      fail "${self%/*}/$file is damaged: line $line is a merge conflict marker. To repair it, delete the markers, and keep the lines of both sides."
+    [[ $(first < $file) =~ ^[0-9]+\ [a-z]+(-[a-z]+)+-[0-9]+$ ]] ||
+      fail "${self%/*}/$file is damaged: line 1 is not an account id and a region. To repair it, restore the file from git or from a backup."
+  done
 }
 
 saved_history() { cat launched-in prepared-in 2> /dev/null || true; }
@@ -34,8 +61,7 @@ forget_lines() {
   local file
   for file in launched-in prepared-in; do
     if [ ! -e $file ]; then continue; fi
-    sed "/$1/d" $file > $file.new
-    mv $file.new $file
+    replace_history $file sed "/$1/d" $file
   done
 }
 
@@ -55,10 +81,9 @@ end_history() {
     log "The CA and its KMS key are kept, because a restore needs them. To delete them, run: $self delete --and-data --no-snapshot"
     kept+="|^(stage|clients|resource $CLUSTER (key|parameter)) " file=$(history_file)
   elif [ -z "$(recorded remnant)" ]; then
-    rm -f launched-in prepared-in
+    rm -f "$output_directory"/{launched-in,prepared-in}
     return
   fi
-  { echo "$ACCOUNT $REGION" && echo "resource $CLUSTER history complete" && saved_history | sed -nE "/$kept/p"; } > "$file.new"
-  rm -f launched-in prepared-in
-  mv "$file.new" "$file"
+  replace_history "$file" cat <(printf '%s\n' "$ACCOUNT $REGION" "resource $CLUSTER history complete") <(saved_history | sed -nE "/$kept/p")
+  if [ "$file" = launched-in ]; then rm -f "$output_directory/prepared-in"; else rm -f "$output_directory/launched-in"; fi
 }

@@ -66,6 +66,8 @@ if [[ $usage = *" BROKER"* ]]; then
   done
 fi
 type openssl &> /dev/null || fail "openssl is required but was not found."
+enter_copy
+check_history
 check_account
 "run_$name" $operands "$@"
 check_backup_policy

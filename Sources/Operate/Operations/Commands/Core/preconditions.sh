@@ -8,19 +8,13 @@
 #   id          whether it adds a new cluster_id to the cluster's resources
 #   launch      whether it records a launch for a cluster that has not run
 COMMAND_NEEDS='
-launch     own,found         pasted,similar         no   no   checked  added  yes
-roll       own,found         pasted,similar         no   no   checked  added  yes
-prepare    own,found,pasted  similar,unused         no   no   checked  -      no
-authority  own,found         pasted,similar,unused  no   no   checked  -      yes
-move       own,found         pasted,similar         no   no   checked  -      yes
-relocate   own,found         pasted,similar         no   no   checked  -      yes
-renew      own,found         pasted,similar         no   no   checked  -      yes
-replace    own,found         pasted,similar         no   no   checked  -      yes
-topics     own,found         pasted,similar         no   no   checked  -      yes
-start      own,found         pasted,similar         yes  no   -        -      yes
-stop       own,found         pasted,similar         yes  no   -        -      yes
-restore    own,found         -                      no   yes  -        -      yes
-delete     own               -                      yes  yes  -        -      no'
+launch     own,found         pasted,similar  no   no   checked  added  yes
+roll       own,found         pasted,similar  no   no   checked  added  yes
+prepare    own,found,pasted  similar,unused  no   no   checked  -      no
+relocate   own,found         pasted,similar  no   no   checked  -      yes
+replace    own,found         pasted,similar  no   no   checked  -      yes
+restore    own,found         -               no   yes  -        -      yes
+delete     own               -               yes  yes  -        -      no'
 
 # command_has COLUMN=VALUE
 command_has() {
@@ -34,7 +28,8 @@ load_cluster() {
   advise_on_cluster_id
   [ -z "$FOREIGN_INSTANCES" ] || fail "another cluster named $CLUSTER is running in this region. Choose a different name."
   command_has restoring=yes || check_no_pending_restore
-  command_has stopped=yes || check_not_stopped
+  command_has stopped=yes || [ -z "$(instances id stopped=yes)" ] ||
+    fail "$CLUSTER is stopped, or its stop or start was interrupted. Run $self start."
   choose_vpc
   classify_cluster
   if is_disputed; then plan_dispute; fi

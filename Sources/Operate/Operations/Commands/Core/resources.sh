@@ -156,9 +156,5 @@ check_unlisted_volumes() {
   done 3<<< "$(instances broker,id,disk "id=$1")"
 }
 
-# running_instance [CONDITION]
-running_instance() {
-  instances id state=running "$@" | first | grep . && return
-  check_not_stopped
-  fail "no instance is running${1:+ for ${1/=/ }}. Check $self status."
-}
+# Prints the Availability Zone that the broker's instance must be in, if it is known.
+data_zone() { { volumes zone "broker=$1" && node "$1" zone; } | first; }

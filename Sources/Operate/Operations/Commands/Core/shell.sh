@@ -1,19 +1,4 @@
-# The command `shell`, and running commands on an instance.
-## shell BROKER [COMMAND]
-##   Open a shell on the broker's instance, or run a command there.
-run_shell() {
-  local instance
-  load_resources
-  instance=$(require_instance "$1")
-  if (($# > 1)); then
-    run_on_instance "$instance" "${*:2}"
-  elif has_agent "$instance"; then
-    aws ssm start-session --target "$instance"
-  else
-    run_ssh "$instance"
-  fi
-}
-
+# Runs commands on an instance.
 # has_agent INSTANCE...: whether every instance is online in Systems Manager.
 has_agent() {
   local states

@@ -1,33 +1,17 @@
-# The command `topics`, and the topic changes of `roll`.
-## topics [--apply] [--dry-run]
-##   List the topics, and how they differ from the profile. --apply changes them without a restart, as roll does.
-run_topics() {
-  if has_option --apply; then change_topics_now; return; fi
-  load_resources
-  call_topics list_topics < /dev/null
-  echo
-  show_topic_changes
-}
-
+# The topic changes of `roll`.
 # The changes that the plan showed.
 planned_topic_changes=''
 # How Kafka differs from the profile, as last seen.
 topic_report=''
 report_topics() { if [ "$topic_report" ]; then echo "$topic_report"; fi; }
 
-declared_topics() { if [ -e topics ]; then cat topics; fi; }
+declared_topics() { if [ "$DECLARES_TOPICS" ]; then cat topics; fi; }
 
 # Prints how Kafka differs from the profile and from what the profile's release accepts (see plan_topics).
 compare_topics() { declared_topics | call_topics plan_topics "$REMOVED_TOPIC_SETTINGS" "$TOPIC_MINIMUMS"; }
 
 # Prints the differences that this script can change.
 list_topic_changes() { compare_topics | sed -E '/^[^ ]*: (keep|cannot start) /d'; }
-
-show_topic_changes() {
-  local changes
-  changes=$(compare_topics) || exit
-  echo "${changes:-The topics match the profile.}"
-}
 
 # add_topic_changes_to_plan CHANGES
 add_topic_changes_to_plan() {
@@ -37,17 +21,6 @@ add_topic_changes_to_plan() {
     if [ "$change" ]; then plan_step "Topic $change"; fi
   done <<< "$1"
   if [[ $1 = *';'* ]]; then plan_question "These changes can delete data or send record keys to different partitions. Apply them?"; fi
-}
-
-# Runs `topics --apply`.
-change_topics_now() {
-  local changes
-  take_lock
-  changes=$(list_topic_changes) || exit
-  add_topic_changes_to_plan "$changes"
-  review_plan
-  apply_topics
-  report_topics
 }
 
 # Plans the topic changes of a roll, which must also be able to repair a cluster that is down.
@@ -82,7 +55,8 @@ prepare_topics() {
 apply_topics() {
   local changes added
   changes=$(list_topic_changes) || exit
-  added=$(awk -F ' [(]' 'NR == FNR {planned[$1]; next} NF && !($1 in planned)' <(echo "$planned_topic_changes") - <<< "$changes")
+  added=$(awk -F ' [(]' 'NR == FNR {is_risky[$1] = /;/; next} NF && (!($1 in is_risky) || /;/ && !is_risky[$1])' \
+    <(echo "$planned_topic_changes") - <<< "$changes")
   if [ "$added" ]; then plan_step "$added"; fi
   if [[ $added = *';'* ]]; then confirm_exception "These changes can delete data or send record keys to different partitions. Apply them?"; fi
   declared_topics | call_topics record_topics

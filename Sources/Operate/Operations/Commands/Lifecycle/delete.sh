@@ -33,7 +33,7 @@ run_delete() {
     delete_data
     echo "Deleted $CLUSTER and its volumes."
     [ "$NEEDS_DATA" ] || log "To launch an empty cluster with the same profile, keep this directory, and run $self launch."
-    log "To start from new files, move the directory $PWD away, and render. If daily snapshots remain, the first launch then needs --yes --blank-volumes."
+    log "To start from new files, move the directory $output_directory away, and render. If daily snapshots remain, the first launch then needs --yes --blank-volumes."
     has_option --no-snapshot || log "Keep the profile and that directory, even if you move it: restoring the final snapshots needs both."
   elif [ "$(restore_volumes id "broker=$BROKERS" "broker!=$(volumes broker)")" ]; then
     echo "Deleted $CLUSTER. Its data volumes are kept, but launch does not use those that are set aside. To list them, run $self restore."

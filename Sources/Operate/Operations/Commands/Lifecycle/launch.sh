@@ -38,7 +38,7 @@ run_launch() {
   make_alarms
   check_backup_policy
   echo "All brokers are up. To send a test record, run: $self connect"
-  if [ "$TUNNEL_PORT" ]; then log "To connect from this machine, run: $self tunnel"; fi
+  if [ "$HAS_TUNNEL" ]; then log "To connect from this machine, run: $self tunnel"; fi
   advise_on_clients
 }
 

@@ -127,3 +127,13 @@ print_required_access() {
       "ACCOUNT${PRIVATE_ZONE:+, and $dns_zone in place of ZONE}."
   done
 }
+
+# The instance of a broker that does not claim its volume belongs in no Auto Scaling group.
+warn_of_groups() {
+  local broker group
+  if [ "$CLAIMS" ]; then return; fi
+  instances broker,group group!=None broker!=None | while read -r broker group; do
+    log "Warning: broker $broker is in the Auto Scaling group $group, and a replacement would not get its data volume." \
+      "See \"Single instances in a group\" in docs/paste.md."
+  done
+}

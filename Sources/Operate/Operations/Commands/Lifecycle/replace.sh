@@ -187,3 +187,9 @@ replace() {
 
 # Waits at most 10 minutes, and ignores a timeout: terminating an instance on a failed host can take hours.
 wait_terminated() { ignore_error 'Max attempts exceeded' retrying 'terminal failure state' aws ec2 wait instance-terminated --instance-ids $1; }
+
+# Prints the bootstrap servers of the listener that advertises the instances' addresses.
+advertised_servers() {
+  aws ec2 describe-instances --instance-ids $(instances id state=running) --query "Reservations[].Instances[].[$ADVERTISED_FIELD]" |
+    awk -v port="$ADVERTISED_PORT" 'NF && $1 != "None" {print $1 ":" port}' | paste -sd , -
+}

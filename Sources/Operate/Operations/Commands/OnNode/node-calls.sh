@@ -34,7 +34,7 @@ serving_instance() {
     instance=$(instances id state=running "broker=$broker" | first)
     if [ "$instance" ] && call_node "$instance" is_registered "$broker" &> /dev/null; then echo "$instance" && return; fi
   done
-  running_instance
+  instances id state=running | first | grep . || fail "no instance is running. Check $self status."
 }
 
 # call_topics FUNCTION ARGUMENT...: runs FUNCTION on a node with this standard input. Prefers the first broker, which creates topics at boot.

@@ -64,3 +64,11 @@ advise_on_former_instances() {
     fi
   done
 }
+
+advise_on_lost_volume() {
+  if [[ $(brokers_without_volume) = *' '* ]]; then
+    echo "Another broker has none either. See \"Two volumes are lost\" in docs/recover.md"
+  else
+    echo "Run $self replace $1"
+  fi
+}

@@ -1,32 +1,4 @@
-# The command `authority`, and the CA in Parameter Store.
-## authority [--dry-run]
-##   Create the certificate authority (CA) if it does not exist. launch does this too. If you deploy with CloudFormation or
-##   Terraform yourself, run this during the deployment: the nodes wait for the CA. --yes does not replace a CA that was deleted.
-run_authority() {
-  local is_replacement=''
-  take_lock
-  check_ca_parameter
-  if is_ca_lost; then
-    is_replacement=yes
-    plan_step "The CA of the running brokers has been deleted."
-    plan_question "Create a new CA? All nodes and clients must then switch to it." none
-  fi
-  plan_ca_creation
-  plan_bundle
-  review_plan
-  upload_bundle
-  create_ca
-  if [ -z "$is_replacement" ]; then return; fi
-  log "To switch to the new CA, run the first command on all nodes at the same time. Once the brokers are up, run the second on each node:"
-  log "  sudo kafka-node certificates && sudo systemctl restart kafka-node"
-  case $CLIENT_MECHANISM in
-    SCRAM-SHA-512) log "  sudo kafka-node new-passwords" ;;
-    PLAIN) log "  sudo kafka-node new-passwords && sudo kafka-node certificates && sudo systemctl restart kafka-node" ;;
-    *) log "  sudo kafka-node user-certificates" ;;
-  esac
-  log "Then give the clients their new settings ($self connect USER)."
-}
-
+# Creates the CA in Parameter Store.
 has_ca_parameter() { [ "$(current_ca_key)" ] || unmet "Parameter Store does not list $AUTHORITY_PARAMETER"; }
 
 # For a command that launches an instance, but creates no CA.
@@ -93,6 +65,7 @@ plan_ca_creation() {
       fail "the KMS key $key is scheduled for deletion, and the nodes need it to read $AUTHORITY_PARAMETER. Run:" \
         "aws kms cancel-key-deletion --region $REGION --key-id $key && aws kms enable-key --region $REGION --key-id $key" \
         $'\n'"If the key no longer exists, delete that parameter, and run $self authority."
+    check_ca_owner
     # This happens if a failed first launch has rolled back.
     plan_action delete "$AUTHORITY_PARAMETER" "Delete the CA in $AUTHORITY_PARAMETER, whose KMS key $key is deleted, and create a new CA."
   else
@@ -253,22 +226,6 @@ check_key_enabled() {
   ! has_key_state "$1" '^(Disabled|PendingDeletion)$|NotFoundException' ||
     fail "the KMS key $1 is disabled or deleted, so a new instance could not read $AUTHORITY_PARAMETER." \
       "Cancel any deletion, then run: aws kms enable-key --region $REGION --key-id $1"
-}
-
-plan_ca_edit() {
-  check_ca_owner
-  plan_action overwrite "$AUTHORITY_PARAMETER" "Overwrite the CA in the parameter $AUTHORITY_PARAMETER."
-}
-
-# edit_ca FUNCTION ARGUMENT...: pipes the CA through a function. If the output is a CA, it is stored; otherwise it is printed.
-edit_ca() {
-  local text key
-  text=$(read_ca) || exit
-  text=$(printf '%s\n' "$text" | "$@") || fail "$AUTHORITY_PARAMETER has an unexpected format and was not changed."
-  if [[ $text != *'PRIVATE KEY'* ]]; then echo "$text" && return; fi
-  # Pass the current KMS key: without --key-id, Parameter Store would switch to the account's default key.
-  key=$(current_ca_key) || exit
-  echo "$text" | overwrite_secret "$AUTHORITY_PARAMETER" "$key"
 }
 
 # Prints the CA that a single node keeps on its data volume, or nothing once it is in Parameter Store.

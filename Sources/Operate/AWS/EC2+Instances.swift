@@ -1,0 +1,195 @@
+import Platform
+
+/// An instance, as DescribeInstances reports it.
+package struct Instance: Decodable, Sendable, Tagged {
+  package enum State: String, OpenEnum {
+    case pending, running, stopping, stopped, terminated, unknown
+    case shuttingDown = "shutting-down"
+  }
+
+  package struct Disk: Decodable, Sendable {
+    struct EBS: Decodable {
+      let volumeID: ID<EBSVolume>
+    }
+
+    package let deviceName: String
+    fileprivate let ebs: EBS?
+
+    package var volume: ID<EBSVolume>? { ebs?.volumeID }
+  }
+
+  private struct Named<Name: Decodable & Sendable>: Decodable {
+    let name: Name
+  }
+
+  private struct Placement: Decodable {
+    let availabilityZone: String
+  }
+
+  private struct Group: Decodable {
+    let groupID: ID<SecurityGroup>?
+    let groupName: String?
+  }
+
+  private struct Profile: Decodable {}
+
+  private enum CodingKeys: String, CodingKey {
+    case id = "instanceID"
+    case namedState = "state"
+    case vpc = "vpcID"
+    case launchTime, imageID, placement, tags, blockDeviceMappings, securityGroups, iamInstanceProfile
+    case privateAddress = "privateIpAddress"
+    case publicAddress = "publicIpAddress"
+    case privateName = "privateDnsName"
+    case publicName = "publicDnsName"
+  }
+
+  package let id: ID<Instance>
+  /// When it was launched, or last started.
+  package let launchTime: Timestamp
+  package let imageID: ID<Image>
+  package let tags: Tags?
+  package let vpc: ID<VPC>?
+  package let privateAddress: String?
+  package let publicAddress: String?
+  /// EC2 reports an empty name for an instance that has none.
+  package let privateName: String?
+  package let publicName: String?
+  private let namedState: Named<State>
+  private let placement: Placement
+  private let blockDeviceMappings: [Disk]?
+  private let securityGroups: [Group]?
+  private let iamInstanceProfile: Profile?
+
+  package var state: State { namedState.name }
+  package var zone: String { placement.availabilityZone }
+  package var disks: [Disk] { blockDeviceMappings ?? [] }
+  package var securityGroupNames: [String] { (securityGroups ?? []).compactMap(\.groupName) }
+  package var securityGroupIDs: [ID<SecurityGroup>] { (securityGroups ?? []).compactMap(\.groupID) }
+  package var hasRole: Bool { iamInstanceProfile != nil }
+  package var autoScalingGroup: String? { tags?["aws:autoscaling:groupName"] }
+  package var launchTemplate: ID<LaunchTemplate>? { tags?["aws:ec2launchtemplate:id"].map(ID.init) }
+
+  package func volume(at device: String) -> ID<EBSVolume>? { disks.first { $0.deviceName == device }?.volume }
+}
+
+/// The result of one of EC2's status checks (EC2 API reference, InstanceStatusSummary).
+package enum StatusCheck: String, OpenEnum {
+  case ok, impaired, initializing, unknown
+}
+
+extension AWSClient {
+  /// The instances in these states, optionally only those with a tag.
+  package func instances(in states: [Instance.State], tagged tag: (key: String, value: String)? = nil) throws
+    -> [Instance]
+  {
+    try instances(
+      matching: (tag.map { [filter("tag:\($0.key)", [$0.value])] } ?? []) + [
+        filter("instance-state-name", states.map(\.rawValue))
+      ]
+    )
+  }
+
+  /// Includes those that were terminated in about the last hour (EC2 API reference, DescribeInstances).
+  package func recentInstances(tagged tag: (key: String, value: String)) throws -> [Instance] {
+    try instances(matching: [filter("tag:\(tag.key)", [tag.value])])
+  }
+
+  package func instances(withPrivateAddresses addresses: [String]) throws -> [Instance] {
+    try instances(matching: [filter("private-ip-address", addresses)])
+  }
+
+  private func instances(matching filters: [String]) throws -> [Instance] {
+    struct Reply: Decodable {
+      struct Reservation: Decodable {
+        let instances: [Instance]
+      }
+
+      let reservations: [Reservation]
+    }
+    let reply: Reply = try call(["ec2", "describe-instances", "--filters"] + filters)
+    return reply.reservations.flatMap(\.instances)
+  }
+
+  /// Throws unless EC2 would stop these instances.
+  package func checkCanStop(_ instances: [ID<Instance>]) throws {
+    try ignoring("DryRunOperation") {
+      try perform(["ec2", "stop-instances", "--dry-run", "--instance-ids"] + instances.map(\.description))
+    }
+  }
+
+  package func start(_ instance: ID<Instance>) throws {
+    try perform(["ec2", "start-instances", "--instance-ids", "\(instance)"])
+  }
+
+  package func waitUntilStopped(_ instances: [ID<Instance>]) throws {
+    try perform(["ec2", "wait", "instance-stopped", "--instance-ids"] + instances.map(\.description))
+  }
+
+  /// Returns once the status checks pass, or the CLI gives up.
+  package func waitForStatusChecks(of instances: [ID<Instance>]) throws {
+    try ignoring("Max attempts exceeded") {
+      try perform(["ec2", "wait", "instance-status-ok", "--instance-ids"] + instances.map(\.description))
+    }
+  }
+
+  package func tag(_ instances: [ID<Instance>], with tag: (key: String, value: String)) throws {
+    try perform(
+      ["ec2", "create-tags", "--resources"] + instances.map(\.description) + [
+        "--tags", "Key=\(tag.key),Value=\(tag.value)",
+      ]
+    )
+  }
+
+  /// The checks of the instance and of its host.
+  package func statusChecks(of instance: ID<Instance>) throws -> [StatusCheck] {
+    struct Reply: Decodable {
+      struct Summary: Decodable {
+        let status: StatusCheck
+      }
+      struct Entry: Decodable {
+        let instanceStatus: Summary
+        let systemStatus: Summary
+      }
+
+      let instanceStatuses: [Entry]
+    }
+    let reply: Reply = try call(["ec2", "describe-instance-status", "--instance-ids", "\(instance)"])
+    return reply.instanceStatuses.flatMap { [$0.instanceStatus.status, $0.systemStatus.status] }
+  }
+
+  /// The user-data in base64; empty if the instance has none.
+  package func encodedUserData(of instance: ID<Instance>) throws -> String {
+    struct Reply: Decodable {
+      struct Attribute: Decodable {
+        let value: String?
+      }
+
+      let userData: Attribute?
+    }
+    let reply: Reply = try call([
+      "ec2", "describe-instance-attribute", "--instance-id", "\(instance)", "--attribute", "userData",
+    ])
+    return reply.userData?.value ?? ""
+  }
+
+  /// The end of the serial console's output.
+  package func consoleOutput(of instance: ID<Instance>) throws -> String {
+    struct Reply: Decodable {
+      let output: String?
+    }
+    let command: [String] = ["ec2", "get-console-output", "--instance-id", "\(instance)"]
+    // `--latest` returns live output, but only on Nitro instances (EC2 user guide, "Instance console output").
+    if case .known(let reply) = try Lookup<Reply>({ try call(command + ["--latest"]) }) { return reply.output ?? "" }
+    let reply: Reply = try call(command)
+    return reply.output ?? ""
+  }
+
+  /// Lets the key log in for the next 60 seconds (EC2 Instance Connect API reference, SendSSHPublicKey).
+  package func sendSSHKey(file: String, to instance: ID<Instance>, user: String) throws {
+    let options: [String] = [
+      "--instance-id", "\(instance)", "--instance-os-user", user, "--ssh-public-key", "file://\(file)",
+    ]
+    try perform(["ec2-instance-connect", "send-ssh-public-key"] + options)
+  }
+}

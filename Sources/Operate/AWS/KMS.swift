@@ -1,0 +1,56 @@
+package struct KMSKey: Decodable, Sendable {
+  package enum State: String, OpenEnum {
+    case enabled = "Enabled"
+    case disabled = "Disabled"
+    case pendingDeletion = "PendingDeletion"
+    case unknown
+  }
+
+  package let keyID: ID<KMSKey>
+  package let keyState: State
+  package let description: String?
+}
+
+extension AWSClient {
+  private struct KeyReply: Decodable {
+    let keyMetadata: KMSKey
+  }
+
+  /// Throws `NotFoundException` if the key doesn't exist, or is too new.
+  package func key(_ id: ID<KMSKey>) throws -> KMSKey {
+    let reply: KeyReply = try call(["kms", "describe-key", "--key-id", "\(id)"])
+    return reply.keyMetadata
+  }
+
+  /// Nil if the alias doesn't exist.
+  package func target(ofAlias name: String) throws -> ID<KMSKey>? {
+    struct Reply: Decodable {
+      struct Alias: Decodable {
+        let aliasName: String
+        let targetKeyID: ID<KMSKey>?
+      }
+
+      let aliases: [Alias]
+    }
+    let reply: Reply = try call(["kms", "list-aliases"])
+    return reply.aliases.first { $0.aliasName == name }?.targetKeyID
+  }
+
+  package func createKey(description: String, tag: (key: String, value: String)) throws -> ID<KMSKey> {
+    let reply: KeyReply = try call([
+      "kms", "create-key", "--description", description, "--tags", "TagKey=\(tag.key),TagValue=\(tag.value)",
+    ])
+    return reply.keyMetadata.keyID
+  }
+
+  package func enableRotation(of key: ID<KMSKey>) throws {
+    try perform(["kms", "enable-key-rotation", "--key-id", "\(key)"])
+  }
+
+  /// Does nothing if the alias exists.
+  package func createAlias(_ name: String, for key: ID<KMSKey>) throws {
+    try ignoring("AlreadyExists") {
+      try perform(["kms", "create-alias", "--alias-name", name, "--target-key-id", "\(key)"])
+    }
+  }
+}

@@ -1,0 +1,104 @@
+import Bootstrap
+import Catalog
+package import Cluster
+import Delivery
+import Diagnostics
+import Services
+
+extension ClusterDescription {
+  package init(of cluster: Cluster, stage: RenderedStage?, history: ClusterScript.EarlierRenders) {
+    format = Self.currentFormat
+    name = cluster.name
+    id = cluster.explicitClusterID?.value
+    account = cluster.account
+    region = cluster.region
+    release = cluster.release.version
+    hasShippedName = Cluster.shippedNames.contains(cluster.name)
+    mechanism = cluster.security?.mechanism.rawValue
+    authority = cluster.security?.parameter.map {
+      Authority(
+        parameter: $0,
+        key: cluster.caKMSKey ?? "alias/aws/ssm",
+        createsKey: cluster.createsIAMRoles && !cluster.route.tracksResources
+      )
+    }
+    bundlePath = cluster.bundlePath
+    topics = Topics(of: cluster, stage: stage)
+    costWhileStopped = cluster.monthlyCost.whileStopped.map { "about \($0) USD a month\(cluster.priceCaveat)" }
+    earlierHashes = history.earlierHashes.joined(separator: " ")
+    network = Network(
+      vpc: cluster.network.vpc?.value,
+      securityGroups: cluster.securityGroups,
+      createsSecurityGroup: cluster.createsSecurityGroup && cluster.route.isPasted
+    )
+    dns = DNS(
+      domain: cluster.managedZone ?? (cluster.hostNamesFollowInstances ? nil : cluster.commonDomain?.lowercased()),
+      isDomainShared: cluster.hasSharedDomain,
+      hasOwnZone: cluster.managedZone != nil,
+      existingZone: cluster.existingZoneID,
+      isWrittenByOperator: cluster.scriptWritesDNSRecords
+    )
+    nodes = cluster.nodeGroups.flatMap { group in
+      group.nodes.map {
+        Node(
+          broker: $0.id,
+          host: $0.host,
+          zone: $0.zone?.value,
+          subnet: cluster.subnet(of: $0),
+          directory: group.directoryName,
+          group: group.name
+        )
+      }
+    }
+    launch = Launch(
+      mayBePasted: history.mayBePasted || cluster.routes.includeAWSCLI,
+      tracksResources: cluster.route.tracksResources,
+      createsGroups: !cluster.route.isPasted,
+      needsOwnGroup: cluster.route == .pastedSharedGroup,
+      usesAWSCLI: cluster.routes.includeAWSCLI,
+      stack: cluster.stackName,
+      alarms: Alarm.all(of: cluster).map { "\(cluster.stackName)-\($0.name)" },
+      imageNames: Architecture.allCases.map { MachineImage.of(cluster.operatingSystem, $0) }
+        .filter { image in cluster.nodeGroups.contains { $0.imageParameter == image.parameter } }.map(\.nameFilter)
+    )
+    dataVolume = DataVolume(
+      device: cluster.data.device,
+      mount: cluster.data.mount.value,
+      isClaimed: cluster.claimsVolumes,
+      givesIdentity: cluster.hasVolumeIdentity,
+      requirements: cluster.dataRequirements,
+      checkedRequirements: history.predecessors,
+      mustExist: cluster.hasDynamicQuorum || cluster.migration != nil,
+      backupTag: Backup(of: cluster).map { _ in Tag.backup(of: cluster).value }
+    )
+    ssh = SSH(
+      user: cluster.operatingSystem.user,
+      usesPublicAddress: cluster.network.usesPublicAddressForSSH,
+      admitsLastOperator: ClusterScript.admitsOperator(cluster)
+    )
+    self.stage = stage.map { Stage(number: $0.number, name: $0.name, addsBrokers: $0.change == .growth) }
+    finalization = cluster.finalizationCommand
+    fixes = NodeFix.dataFixes(of: cluster).map { Fix(marker: $0.marker, risk: $0.risk) }
+    nodeFunctions = NodeFunctions(of: cluster, stage: stage)
+    clients = Clients(of: cluster)
+    tunnel = Tunnel(of: cluster)
+    userInterfaces = cluster.services.compactMap { UserInterface($0, in: cluster) }
+  }
+}
+
+extension ClusterDescription.Topics {
+  init?(of cluster: Cluster, stage: RenderedStage?) {
+    guard !cluster.topics.isEmpty || stage?.change == .upgrade else { return nil }
+    areDeclared = !cluster.topics.isEmpty
+    removedSettings = TopicSetting.removed(by: cluster.release.kafka)
+    minimums = TopicSetting.raisedMinimums(in: cluster.release.kafka).map { "\($0.name)=\($0.least)" }
+  }
+}
+
+/// `Stage`, which the description's own type of that name hides.
+package typealias RenderedStage = Stage
+
+extension Network {
+  /// False if administrators connect only from private CIDR blocks, whose connections to a public address would be blocked.
+  var usesPublicAddressForSSH: Bool { administrators.isEmpty || hasRemoteAdministrators }
+}

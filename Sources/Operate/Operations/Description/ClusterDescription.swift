@@ -1,0 +1,165 @@
+import Bootstrap
+import Catalog
+import Cluster
+import Delivery
+import Diagnostics
+import Services
+
+/// What `render` has written, as the operator needs to know it.
+///
+/// Commands act on this file and never on the profile, which may have been edited since. A later version must read every earlier
+/// `format`, so add a property only as an optional, or raise the format.
+package struct ClusterDescription: Codable, Sendable {
+  package static let path: String = "operator.json"
+  static let currentFormat: Int = 1
+
+  package struct Node: Codable, Sendable {
+    package let broker: Int
+    package let host: String
+    package let zone: String?
+    package let subnet: String?
+    /// The directory of its user-data.
+    package let directory: String
+    /// The name of its launch template and Auto Scaling group, which several nodes may share.
+    package let group: String
+  }
+
+  /// How the instances come to exist.
+  package struct Launch: Codable, Sendable {
+    /// Whether people may have launched instances from pasted user-data, and so without the cluster's tags.
+    package let mayBePasted: Bool
+    /// Whether a stack or a Terraform module owns the resources.
+    package let tracksResources: Bool
+    /// Whether the deployment has Auto Scaling groups.
+    package let createsGroups: Bool
+    /// Whether the user creates the one Auto Scaling group.
+    package let needsOwnGroup: Bool
+    /// Whether the resources that no stack or module owns are created with the AWS CLI.
+    package let usesAWSCLI: Bool
+    package let stack: String
+    package let alarms: [String]
+    /// Wildcard patterns for the names of the AMIs that new instances get; empty with a custom AMI.
+    package let imageNames: [String]
+  }
+
+  package struct DataVolume: Codable, Sendable {
+    package let device: String
+    package let mount: String
+    /// Whether a booting instance finds and attaches it.
+    package let isClaimed: Bool
+    /// Whether only its tag says which broker an instance is.
+    package let givesIdentity: Bool
+    /// What these files require of its data; see `Cluster.dataRequirements`.
+    package let requirements: String
+    /// Wildcard patterns for the other requirements against which `render` has checked these files.
+    package let checkedRequirements: [String]
+    /// Whether these files continue a growth or a migration, and so can't start a new cluster.
+    package let mustExist: Bool
+    /// The value of the tag by which the backup policy selects it; nil without backups.
+    package let backupTag: String?
+  }
+
+  package struct Network: Codable, Sendable {
+    package let vpc: String?
+    /// The user's own.
+    package let securityGroups: [String]
+    /// Whether the operator creates one, rather than a stack or module.
+    package let createsSecurityGroup: Bool
+  }
+
+  package struct DNS: Codable, Sendable {
+    /// The domain of the host names.
+    package let domain: String?
+    /// Whether other names are likely to be in that domain.
+    package let isDomainShared: Bool
+    /// Whether the cluster has a private hosted zone of its own for the domain.
+    package let hasOwnZone: Bool
+    /// The id of the user's hosted zone.
+    package let existingZone: String?
+    /// Whether the operator writes the DNS records, rather than the nodes.
+    package let isWrittenByOperator: Bool
+  }
+
+  /// The certificate authority (CA) in Parameter Store.
+  package struct Authority: Codable, Sendable {
+    package let parameter: String
+    /// The id, ARN or alias of the KMS key that encrypts it.
+    package let key: String
+    /// Whether the operator creates the cluster's own key, rather than a stack or module.
+    package let createsKey: Bool
+  }
+
+  /// What Kafka's topics are compared with.
+  package struct Topics: Codable, Sendable {
+    /// Whether the profile has topics, and so the output directory a file with them.
+    package let areDeclared: Bool
+    /// What the release no longer accepts in a topic that an earlier release created.
+    package let removedSettings: [String]
+    /// Each is `NAME=MINIMUM`.
+    package let minimums: [String]
+  }
+
+  package struct SSH: Codable, Sendable {
+    package let user: String
+    package let usesPublicAddress: Bool
+    /// Whether the security group admits the address from which the cluster was last launched.
+    package let admitsLastOperator: Bool
+  }
+
+  /// One rollout of a change that needs several.
+  package struct Stage: Codable, Sendable {
+    package let number: Int
+    package let name: String
+    package let addsBrokers: Bool
+  }
+
+  /// A fix to the nodes' code that protects data.
+  package struct Fix: Codable, Sendable {
+    /// A word in the code of a node that has the fix.
+    package let marker: String
+    /// What can happen without it, as a clause.
+    package let risk: String
+  }
+
+  let format: Int
+  package let name: String
+  /// The profile's `cluster_id`.
+  package let id: String?
+  package let account: String?
+  package let region: String?
+  /// The version of Confluent Platform.
+  package let release: String
+  /// Whether everybody who tries the same shipped profile has this name.
+  package let hasShippedName: Bool
+  /// How clients log in, as the profile names it; nil if the cluster isn't secured.
+  package let mechanism: String?
+  /// Nil unless the CA is in Parameter Store.
+  package let authority: Authority?
+  /// Where Parameter Store holds the bundles; nil if the cluster never has one.
+  package let bundlePath: String?
+  /// Nil if the files change no topic.
+  package let topics: Topics?
+  /// Such as `about 24 USD a month`.
+  package let costWhileStopped: String?
+  /// The hashes of the files that the directory held before, with spaces between them; see `Lineage`.
+  package let earlierHashes: String
+  package let network: Network
+  package let dns: DNS
+  package let nodes: [Node]
+  package let launch: Launch
+  package let dataVolume: DataVolume
+  package let ssh: SSH
+  package let stage: Stage?
+  /// The command that finalizes an upgrade to this release in KRaft mode.
+  package let finalization: String?
+  package let fixes: [Fix]
+  package let nodeFunctions: NodeFunctions
+  package let clients: Clients
+  package let tunnel: Tunnel?
+  package let userInterfaces: [UserInterface]
+
+  package var isSecured: Bool { mechanism != nil }
+  package var brokers: [Int] { nodes.map(\.broker) }
+
+  package func node(_ broker: Int) -> Node? { nodes.first { $0.broker == broker } }
+}

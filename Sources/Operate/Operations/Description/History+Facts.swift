@@ -1,0 +1,72 @@
+/// The facts that a history records.
+extension History {
+  /// What a command has created or seen in AWS.
+  package enum Resource: String, Sendable {
+    case vpc, volume, zone, placeholder, key, parameter
+    case securityGroup = "security-group"
+    /// A snapshot or volume that was left when the data was deleted on purpose.
+    case remnant
+    /// An instance or volume that the user has confirmed as the cluster's.
+    case confirmed
+    /// Its id is `complete` if the history lists all that was created, or `found` if another directory has prepared the cluster first.
+    case history
+  }
+
+  /// One line.
+  package struct Fact: Sendable, CustomStringConvertible {
+    package let description: String
+
+    package static func place(account: String, region: String) -> Self { Self(description: "\(account) \(region)") }
+
+    /// These brokers have run, so a missing volume of theirs is lost.
+    package static func launched(_ brokers: [Int]) -> Self {
+      Self(description: "up \(brokers.map(String.init).joined(separator: " "))")
+    }
+
+    package static func maybeLaunched(_ brokers: [Int]) -> Self { Self(description: "maybe-\(launched(brokers))") }
+
+    /// The line has the cluster's name, so that a copy of the directory under another name owns nothing.
+    package static func resource(
+      _ kind: Resource,
+      _ id: some CustomStringConvertible,
+      inZone zone: String? = nil,
+      of cluster: String
+    ) -> Self {
+      Self(description: "resource \(cluster) \(kind.rawValue) \(id)\(zone.map { " \($0)" } ?? "")")
+    }
+
+    /// The CA has been in Parameter Store.
+    package static let authority: Self = Self(description: "authority")
+
+    package static func stage(_ number: Int, _ progress: String) -> Self {
+      Self(description: "stage \(number) \(progress)")
+    }
+  }
+
+  /// Where the cluster was prepared or launched.
+  package var place: (account: String, region: String)? {
+    saved.first.flatMap { $0.count == 2 ? (String($0[0]), String($0[1])) : nil }
+  }
+
+  /// The `cluster_id` with which a command last ran.
+  package var clusterID: String? { values(after: ["id"]).last?.first }
+
+  package var hasRecordedLaunch: Bool { launched?.contains { $0.first == "up" } == true }
+  package var launchedBrokers: Set<Int> { Set(values(after: ["up"]).joined().compactMap { Int($0) }) }
+  package var doubtfulBrokers: Set<Int> { Set(values(after: ["maybe-up"]).joined().compactMap { Int($0) }) }
+
+  /// The subnets of the instances that were terminated, and have no successor yet.
+  package var subnets: [String] {
+    values(after: ["network"]).compactMap { $0.dropFirst(2).first }.filter { $0 != "None" }
+  }
+
+  /// The ids of the cluster's resources of this kind, oldest first.
+  package func ids(of kind: Resource, inZone zone: String? = nil, cluster: String) -> [String] {
+    values(after: ["resource", cluster, kind.rawValue]).filter { zone == nil || $0.dropFirst().first == zone }
+      .compactMap(\.first)
+  }
+
+  private func values(after keywords: [String]) -> [[String]] {
+    (saved + pending.map(\.words)).filter { $0.starts(with: keywords) }.map { Array($0.dropFirst(keywords.count)) }
+  }
+}

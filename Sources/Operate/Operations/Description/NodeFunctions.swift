@@ -1,0 +1,67 @@
+import Bootstrap
+import Catalog
+import Cluster
+import Services
+import Text
+
+/// The shell functions that the operator runs as root on a node, and the facts that select and configure them.
+package struct NodeFunctions: Codable, Sendable {
+  package let voters: [Int]
+  private let usesZooKeeper: Bool
+  private let hasDynamicQuorum: Bool
+  /// Whether the brokers are in a migration to KRaft.
+  private let isMigrating: Bool
+  private let restartsOnlyBroker: Bool
+  private let changesTopics: Bool
+  private let isSecured: Bool
+  /// Whether the cluster is growing from one broker, or has grown.
+  let grows: Bool
+
+  init(of cluster: Cluster, stage: Stage?) {
+    voters = cluster.quorum.map(\.id)
+    usesZooKeeper = cluster.mode == .zookeeper || cluster.hasMigratingControllers
+    hasDynamicQuorum = cluster.hasDynamicQuorum
+    isMigrating = cluster.migration.map { $0.stage >= .brokers } ?? false
+    restartsOnlyBroker = stage?.restartsOnlyBroker == true
+    changesTopics = ClusterDescription.Topics(of: cluster, stage: stage) != nil
+    isSecured = cluster.isSecured
+    grows = stage?.change == .growth || cluster.hasGrown
+  }
+
+  var files: [CommandFile] {
+    [
+      .onNode, .nodeChanges, .placement, .kafka, .zookeeperTools, .replicaPlan, .firstRecord, .dailyTools,
+      .restoredData, .access,
+    ]
+      + [usesZooKeeper ? .zookeeper : .controllers, .splitAcls, .grants]
+      + (changesTopics ? [.createTopic, .topicPlan] : []) + (isSecured ? [.authority] : [])
+      + (grows ? [.stageGrowth] : [])
+  }
+
+  /// The variables that the functions read, besides those of the node's own node.env.
+  var settings: [ClusterScript.Setting] {
+    [
+      ("VOTERS", voters.map(String.init).joined(separator: " ")),
+      ClusterScript.flag("DYNAMIC_QUORUM", hasDynamicQuorum),
+      ClusterScript.flag("MIGRATING", isMigrating), ClusterScript.flag("RESTARTS_ONLY_BROKER", restartsOnlyBroker),
+    ]
+  }
+}
+
+extension ClusterDescription {
+  /// A bash script that defines the functions that create and edit a CA, which run wherever it is stored.
+  package var authorityScript: String {
+    "set -o pipefail; CLUSTER=\(name.shellQuoted) CLIENT_MECHANISM=\((mechanism ?? "").shellQuoted)\n\(CommandFile.authority.text)"
+  }
+
+  /// A bash script that defines the `nodeFunctions`, and runs none.
+  package var nodeScript: String {
+    let settings: [ClusterScript.Setting] =
+      [("BROKERS", brokers.map(String.init).joined(separator: " ")), ("RELEASE", release)] + nodeFunctions.settings
+    return """
+      set -o pipefail; \(settings.map { "\($0.name)=\($0.value.shellQuoted)" }.joined(separator: " ")); . /etc/kafka-node/node.env
+      fail() { echo "$*" >&2; exit 1; }
+      \(nodeFunctions.files.map(\.text).joined(separator: "\n"))
+      """
+  }
+}

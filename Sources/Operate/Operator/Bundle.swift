@@ -1,0 +1,55 @@
+import AWS
+import Operations
+import Text
+
+/// The files that don't fit into the user-data, as nodes download them from Parameter Store.
+struct Bundle {
+  /// A standard parameter holds 4 KB.
+  private static let partLength: Int = 4_000
+
+  private let context: Context
+  private let text: String
+  let path: String
+  /// The parameters' names add a number to this one, which has the text's hash.
+  private let name: String
+
+  /// Nil if there is none, or if a stack or module stores it.
+  ///
+  /// Those can't create a parameter that exists already.
+  init?(in context: Context) {
+    guard context.cluster.launch.usesAWSCLI, let text: String = context.files.bundle,
+      let path: String = context.cluster.bundlePath
+    else { return nil }
+    (self.context, self.text, self.path, name) = (context, text, path, "\(path)/\(text.sha256)")
+  }
+
+  func addUpload(to plan: inout Plan) throws {
+    guard
+      context.cluster.nodes.contains(where: { context.files.userData(of: $0)?.containsSetting("BUNDLE", name) == true })
+    else {
+      throw Failure("bundle.sh does not match the user-data. Render the cluster again.")
+    }
+    plan.add("Store bundle.sh in Parameter Store, as the parts of \(name).")
+  }
+
+  /// Returns the names of the parts.
+  ///
+  /// Old bundles stay, because old versions of the launch templates need them.
+  @discardableResult
+  func upload() throws -> [String] {
+    let encoded: String = base64(try context.effects.output(of: "gzip", ["-9n"], input: Array(text.utf8)))
+    return try stride(from: 0, to: encoded.utf8.count, by: Self.partLength).enumerated().map { index, start in
+      let part: String = "\(name)-\(index + 1)"
+      try context.aws.storeHashedParameter(
+        named: part,
+        value: String(Substring(encoded.utf8.dropFirst(start).prefix(Self.partLength)))
+      )
+      return part
+    }
+  }
+
+  func problem(withParts parts: [String]) throws -> String? {
+    try Set(parts).isSubset(of: context.aws.parameters(below: path).map(\.name))
+      ? nil : "Parameter Store does not list all parts of \(name)"
+  }
+}

@@ -1,0 +1,37 @@
+import AWS
+import Operations
+
+/// A command that changes the cluster.
+///
+/// Under the lock it plans, has the plan approved, applies it, and verifies the result.
+protocol ChangingCommand: Command {
+  /// What the command does once its plan is approved.
+  typealias Work = (Execution) throws -> Void
+
+  var needs: Needs { get }
+
+  /// Runs the checks, and adds to `draft.plan`. It changes nothing.
+  func plan(in draft: Draft) throws -> Work
+}
+
+/// What a command requires of the cluster.
+struct Needs {
+  /// The kinds of ownership that are enough without a terminal, unless `--yes` would also answer all further questions.
+  var unattended: [Classification.Ownership] = [.pasted, .similar]
+  var acceptsStoppedCluster: Bool = false
+  /// Whether the rendered files must fit the running cluster.
+  var checksFiles: Bool = true
+}
+
+extension ChangingCommand {
+  var needs: Needs { Needs() }
+
+  func run(in context: Context) throws -> Int32 {
+    try ClusterLock.hold(in: context) {
+      let draft: Draft = try Draft(in: context, needs: needs)
+      let work: Work = try plan(in: draft)
+      try Execution(approving: draft.plan, for: draft.records, in: context).map(work)
+    }
+    return 0
+  }
+}

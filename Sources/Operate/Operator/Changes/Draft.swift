@@ -1,0 +1,97 @@
+import AWS
+import Operations
+import Text
+
+/// A plan in the making, for a cluster that has passed the checks that all changes share.
+final class Draft {
+  let context: Context
+  let network: ClusterNetwork
+  let classification: Classification
+  private(set) var records: Records
+  var plan: Plan = Plan()
+
+  var inventory: Inventory { records.inventory }
+  private var cluster: ClusterDescription { context.cluster }
+
+  init(in context: Context, needs: Needs) throws {
+    let inventory: Inventory = try context.inventory()
+    InstanceAdvice(survey: Survey(of: inventory), context: context).onClusterID.forEach(context.console.log)
+    guard inventory.foreign.isEmpty else {
+      throw Failure("another cluster named \(context.cluster.name) is running in this region. Choose a different name.")
+    }
+    try context.checkNoRestoreIsPending(in: inventory)
+    if inventory.isStopped && !needs.acceptsStoppedCluster { throw context.stoppedFailure }
+
+    self.context = context
+    // The command that held the lock before may have added to the history.
+    records = Records(inventory: inventory, history: try context.directory.history())
+    network = try ClusterNetwork(of: records, in: context)
+    classification = try Classification(
+      of: records,
+      evidence: AccountEvidence(records: records, network: network, context: context)
+    )
+    remember(classification.facts)
+    switch classification.ownership {
+    case .own, .found: break
+    case .disputed: planDispute()
+    case .pasted, .similar, .unused, .unknown:
+      try confirmOwnership(trustsUnattended: needs.unattended.contains(classification.ownership))
+    }
+    if needs.checksFiles { try RunningStateCheck(draft: self).run() }
+  }
+
+  /// The history gets these facts only if the plan is approved.
+  func remember(_ facts: [History.Fact]) { records.history.pending += facts }
+
+  private var historyPath: String { context.directory.path(of: History.launchedPath) }
+
+  private func planDispute() {
+    let difference: String =
+      records.runsInOtherNetwork
+      ? "are not in \(records.recordedNetwork.joined(separator: " or ")), as launched-in says"
+      : "do not have the host names \(cluster.nodes.map(\.host).joined(separator: " "))"
+    plan.add(
+      "Warning: this may be ANOTHER TEAM'S cluster named \(cluster.name). Its instances \(inventory.members.map(\.id).joined(by: " ")) \(difference). "
+        + "If it is yours, use the directory from which it was last launched. If that is this one, confirm it, which also allows delete --yes: "
+        + "\(Self.command(printing: records.confirmation)) >> \(historyPath)"
+    )
+    askForOwnership()
+  }
+
+  private func confirmOwnership(trustsUnattended: Bool) throws {
+    let console: Console = context.console
+    console.log(
+      "A cluster named \(cluster.name) exists, but it was not launched from this directory. If it is not yours, choose a different name."
+    )
+    if inventory.hasVolumesOrInstances {
+      let ids: [String] = inventory.members.map(\.id.description) + inventory.dataVolumes.map(\.volume.id.description)
+      console.log("It has \(ids.joined(separator: " ")). Once you confirm it, this directory can also delete them.")
+    }
+    if let prepared: ID<VPC> = records.recordedVPC, records.runsOutsidePreparedVPC(network.chosenVPC) {
+      console.log(
+        "Its instances are in \(Set(records.instanceVPCs).sorted().joined(by: " ")), but this directory has prepared \(prepared). "
+          + "If you have selected the wrong VPC, confirm that the cluster is yours. \(context.script) prepare then prints the repair."
+      )
+    }
+    if context.options.contains(.dryRun) { return }
+    if !context.options.contains(.yes) {
+      if console.isInteractive { return askForOwnership() }
+      if trustsUnattended { return }
+    }
+    let facts: [History.Fact] =
+      [.place(account: context.account, region: context.region)]
+      + (classification.mayHaveRun ? [.launched(cluster.brokers)] : []) + records.confirmation
+    throw Failure(
+      "cannot verify that the cluster is yours. If it is, run: \(Self.command(printing: facts)) > \(historyPath)"
+    )
+  }
+
+  private func askForOwnership() {
+    plan.ask("Is it your cluster?", acceptsOption: false)
+    remember(records.confirmation)
+  }
+
+  private static func command(printing facts: [History.Fact]) -> String {
+    "printf \(facts.map { #"\#($0)\n"# }.joined().shellQuoted)"
+  }
+}

@@ -1,0 +1,69 @@
+import AWS
+import Operations
+import Platform
+import Text
+
+/// Runs one command of `cluster.sh` against a cluster's AWS resources and nodes.
+package struct ClusterOperator: Sendable {
+  private let effects: Effects
+
+  package init(effects: Effects) { self.effects = effects }
+
+  /// Runs a command, reports its error, and returns the exit status.
+  ///
+  /// `script` is the path by which the user has called `cluster.sh`. Its directory holds the cluster's files.
+  package func run(script: String, arguments: [String]) -> Int32 {
+    let console: Console = Console(effects.terminal)
+    do {
+      let invocation: Invocation = try Invocation(arguments)
+      let directory: OutputDirectory = OutputDirectory(script: script)
+      let scratch: String = try makeTemporaryDirectory(prefix: "\(effects.variable("TMPDIR") ?? "/tmp")/kafka-cluster.")
+      defer { ClusterLock.clear(scratch) }
+      return try perform(invocation, in: directory, scratch: scratch, console: console)
+    } catch {
+      return console.report(error, script: script)
+    }
+  }
+
+  private func perform(_ invocation: Invocation, in directory: OutputDirectory, scratch: String, console: Console)
+    throws -> Int32
+  {
+    // The files are read at the start, so a `render` during the command changes nothing.
+    let (cluster, history): (ClusterDescription, History) = (try directory.description(), try directory.history())
+    let files: RenderedFiles = try RenderedFiles(of: cluster, in: directory)
+    let command: any Command = try invocation.command(for: cluster)
+    let unplaced: AWSClient = AWSClient(
+      runner: effects.processes,
+      environment: try CLISettings.variables(overriding: effects.environment, scratch: scratch)
+    ) { if invocation.options.contains(.verbose) { console.log("+ \($0)") } }
+    let place: AccountCheck = AccountCheck(cluster: cluster, history: history)
+    let region: String = try place.region(in: effects, orConfiguredIn: unplaced)
+    let aws: AWSClient = unplaced.in(region: region)
+    let account: String = try aws.account()
+    try place.verify(account: account, region: region)
+    let nodes: NodeChannel = NodeChannel(
+      cluster: cluster,
+      aws: aws,
+      effects: effects,
+      console: console,
+      scratch: scratch,
+      script: directory.script
+    )
+    return try command.run(
+      in: Context(
+        cluster: cluster,
+        history: history,
+        files: files,
+        options: invocation.options,
+        directory: directory,
+        scratch: scratch,
+        account: account,
+        region: region,
+        aws: aws,
+        nodes: nodes,
+        effects: effects,
+        console: console
+      )
+    )
+  }
+}

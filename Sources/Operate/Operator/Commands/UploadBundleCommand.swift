@@ -1,0 +1,27 @@
+import AWS
+import Operations
+
+/// Unlike a `ChangingCommand`, it doesn't ask whose the cluster is, because a bundle affects no cluster that doesn't name its hash.
+struct UploadBundleCommand: Command {
+  func run(in context: Context) throws -> Int32 {
+    guard context.files.bundle != nil else {
+      throw Failure("This cluster has no bundle: everything fits into its user-data.")
+    }
+    guard let bundle: Bundle = Bundle(in: context) else {
+      context.console.print(
+        "Nothing was uploaded: deploying the stack or module stores the bundle. To paste the user-data, add launch-template to delivery."
+      )
+      return 0
+    }
+    try ClusterLock.hold(in: context) {
+      var plan: Plan = Plan()
+      try bundle.addUpload(to: &plan)
+      let records: Records = Records(inventory: try context.inventory(), history: context.history)
+      guard let execution: Execution = try Execution(approving: plan, for: records, in: context) else { return }
+      let parts: [String] = try bundle.upload()
+      try execution.verify(.uploadBundle) { try bundle.problem(withParts: parts) }
+      context.console.print("Uploaded bundle.sh to \(bundle.path).")
+    }
+    return 0
+  }
+}

@@ -1,0 +1,133 @@
+import AWS
+import Operations
+import Platform
+import Synchronization
+import Text
+
+/// A command can't do its job; the message says why, and what to do.
+struct Failure: Error {
+  let message: String
+
+  init(_ message: String) { self.message = message }
+}
+
+/// A function has failed on a node, whose errors have been printed.
+struct NodeFailure: Error {
+  let status: Int32
+}
+
+/// The command line is wrong.
+struct UsageError: Error {
+  let message: String
+  /// The command whose help applies; nil if none was recognized.
+  let command: OperatorCommand?
+}
+
+/// Prints results to standard output, and everything else to standard error.
+final class Console: Sendable {
+  static let usualResumption: String = "run this command again"
+
+  private let terminal: any Terminal
+  private let printed: Mutex<Set<String>> = Mutex([])
+
+  private let resumption: Mutex<String?> = Mutex(nil)
+
+  init(_ terminal: any Terminal) { self.terminal = terminal }
+
+  var isInteractive: Bool { terminal.isInteractive }
+
+  /// Returns the answer without the spaces around it; empty if there is none.
+  func ask(_ question: String) throws -> String {
+    terminal.write(Array("\(question) ".utf8), to: .errors)
+    guard let answer: String = try terminal.readLine() else {
+      log("")
+      return ""
+    }
+    return answer.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+
+  /// Accepts only a whole word, because a user who does not expect the question may have typed the next command already.
+  func confirms(_ question: String) throws -> Bool { ["y", "yes"].contains(try ask("\(question) [y/N]").lowercased()) }
+
+  /// Sets what the user must do if the command is interrupted from now on, as an imperative clause.
+  func resume(by advice: String) { resumption.withLock { $0 = advice } }
+
+  func print(_ line: String) { write(line, to: .output) }
+
+  func log(_ line: String) { write(line, to: .errors) }
+
+  /// A line can quote a node or a tag, whose control characters could rewrite what the terminal shows.
+  private func write(_ line: String, to stream: TerminalStream) {
+    let printable: String.UnicodeScalarView = line.unicodeScalars.filter {
+      $0 == "\n" || $0 == "\t" || $0.properties.generalCategory != .control
+    }
+    terminal.write(Array("\(String(printable))\n".utf8), to: stream)
+  }
+
+  func printOnce(_ line: String) { if isFirst(line) { print(line) } }
+
+  func logOnce(_ line: String) { if isFirst(line) { log(line) } }
+
+  private func isFirst(_ line: String) -> Bool { printed.withLock { $0.insert(line).inserted } }
+
+  /// Passes on what a program has written, and returns its exit status.
+  func show(_ result: ProcessResult) -> Int32 {
+    terminal.write(result.errors, to: .errors)
+    terminal.write(result.output, to: .output)
+    return result.status ?? 1
+  }
+
+  /// Prints an error, and returns the exit status for it.
+  func report(_ error: any Error, script: String) -> Int32 {
+    switch error {
+    case is Interruption:
+      if let advice: String = resumption.withLock({ $0 }) { log("cluster.sh: interrupted. To resume, \(advice).") }
+      return 130
+    case let error as NodeFailure:
+      return error.status
+    case let error as AWSError:
+      log(error.message)
+      return error.status
+    case let error as UsageError:
+      log("cluster.sh: \(error.message)\nusage: \(script) [--verbose] [--yes] COMMAND")
+      for line in error.command?.help ?? [] { log("  \(line)") }
+      return 64
+    case let error as ExpiredCredentials:
+      log(error.message)
+      log(
+        "cluster.sh: your AWS credentials are expired, invalid or missing. To resume, sign in again, then \(resumption.withLock { $0 } ?? Self.usualResumption)."
+      )
+      return 1
+    default:
+      log("cluster.sh: \(Self.message(of: error))")
+      return 1
+    }
+  }
+
+  static func message(of error: any Error) -> String {
+    switch error {
+    case let error as Failure: error.message
+    case let error as AWSError: error.message
+    case let error as FileError where error.action == "run" && error.isMissing:
+      "\(error.path) is required but was not found."
+    case let error as FileError: "can't \(error.action) \(error.path): \(error.reason)."
+    default: "\(error)"
+    }
+  }
+}
+
+extension String {
+  /// The lines that aren't empty.
+  var lines: [String] { bytewise.split(separator: "\n").map(String.init) }
+
+  var withoutFinalLineBreaks: String {
+    String(Substring(utf8.dropLast(utf8.reversed().prefix { $0 == UInt8(ascii: "\n") }.count)))
+  }
+
+  /// The line of a program's errors that usually says the most.
+  var lastLine: String { lines.last ?? "" }
+}
+
+extension Sequence where Element: CustomStringConvertible {
+  func joined(by separator: String) -> String { map(\.description).joined(separator: separator) }
+}

@@ -1,0 +1,55 @@
+import AWS
+import Catalog
+import Operations
+import Text
+
+/// The tags that this program gives its resources.
+extension Tagged {
+  var clusterName: String? { tags?[Tag.clusterKey] }
+  var clusterID: String? { tags?[Tag.clusterIDKey] }
+  var taggedBroker: Int? { tags?[Tag.brokerKey].flatMap { Int($0) } }
+  /// The value by which the backup policy selects a volume, and which its snapshots inherit.
+  var backupTag: String? { tags?[Tag.backupKey] }
+  /// What the data requires of the rendered files.
+  var requirements: String? { tags?[Tag.requirementsKey] }
+}
+
+extension Snapshot {
+  /// The name of its backup, if a command has taken it.
+  var finalTime: String? { tags?["kafka-final"] }
+  /// `before/NAME` or `after/NAME`, if `roll` took it around a stage.
+  var stage: String? { tags?["kafka-stage"] }
+}
+
+extension Instance {
+  /// Whether `stop` has begun to stop the cluster, and `start` has not finished.
+  var isMarkedAsStopped: Bool { tags?[Self.stoppedTag.key] == Self.stoppedTag.value }
+
+  static let stoppedTag: (key: String, value: String) = ("kafka-stopped", "yes")
+}
+
+/// The part that a volume has in a restore, from the tag `kafka-restore`: `ROLE/BROKER/TIME[/STARTED]`.
+struct RestoreTag: Sendable {
+  /// The volume was created from the backup, or was set aside for such a one.
+  enum Role: String {
+    case new, old
+  }
+
+  let role: Role?
+  let broker: Int
+  /// The time of its data.
+  let time: String
+
+  init?(of volume: EBSVolume) {
+    let parts: [Substring] = volume.tags?["kafka-restore"]?.bytewise.split(separator: "/") ?? []
+    guard parts.count >= 3, let broker: Int = Int(parts[1]) else { return nil }
+    (role, self.broker, time) = (Role(rawValue: String(parts[0])), broker, String(parts[2]))
+  }
+}
+
+extension ClusterDescription {
+  var nameTag: (key: String, value: String) { (Tag.clusterKey, name) }
+
+  /// A resource with the cluster's name may be that of a namesake.
+  func hasSameID(as resource: some Tagged) -> Bool { resource.clusterID == id }
+}

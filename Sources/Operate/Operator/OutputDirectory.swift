@@ -1,0 +1,73 @@
+import Operations
+import Platform
+import Text
+
+/// The directory that `render` has written for a cluster.
+///
+/// Files are opened by their paths each time, because `render` replaces the directory itself.
+struct OutputDirectory: Sendable {
+  /// The path of `cluster.sh`, as the user can type it.
+  let script: String
+  let root: String
+
+  init(script: String) {
+    let slash: String.Index? = script.utf8.lastIndex(of: UInt8(ascii: "/"))
+    self.script = slash == nil ? "./\(script)" : script
+    root = slash.map { String(script[..<$0]) } ?? "."
+  }
+
+  func path(of name: String) -> String { "\(root)/\(name)" }
+
+  /// Nil only if the file doesn't exist.
+  func contents(of name: String) throws(FileError) -> [UInt8]? {
+    do {
+      return try readFile(path(of: name), .linked)
+    } catch {
+      if error.isMissing { return nil }
+      throw error
+    }
+  }
+
+  func description() throws -> ClusterDescription {
+    let file: String = path(of: ClusterDescription.path)
+    guard let json: [UInt8] = try contents(of: ClusterDescription.path) else {
+      throw Failure("\(file) is missing. Restore it from git, or render the profile as it was last deployed.")
+    }
+    do throws(ClusterDescription.ReadError) {
+      return try ClusterDescription(json: json)
+    } catch .newerFormat(let format) {
+      throw Failure(
+        "\(file) has format \(format), which a later version of kafka-cloud-init wrote. Install that version, or a later one."
+      )
+    } catch {
+      throw Failure("\(file) is damaged. Restore it from git, or render the profile as it was last deployed.")
+    }
+  }
+
+  /// Adds facts to `History.launchedPath`, into which the history of a prepared cluster moves first.
+  func record(_ facts: [History.Fact]) throws {
+    let (file, saved): (String, History) = (path(of: History.launchedPath), try history())
+    if try contents(of: History.preparedPath) != nil {
+      try replaceFile(at: file, with: Array(saved.text.utf8), isPrivate: false)
+      try remove(path(of: History.preparedPath))
+    }
+    for fact in facts where try !history().hasRecorded(fact) {
+      // An editor may have dropped the last line break.
+      let isLineOpen: Bool = try contents(of: History.launchedPath)?.last.map { $0 != UInt8(ascii: "\n") } ?? false
+      try append(Array("\(isLineOpen ? "\n" : "")\(fact)\n".utf8), toFile: file)
+    }
+  }
+
+  func history() throws -> History {
+    let (launched, prepared): ([UInt8]?, [UInt8]?) = (
+      try contents(of: History.launchedPath), try contents(of: History.preparedPath)
+    )
+    do throws(History.Damage) {
+      return try History(launched: launched, prepared: prepared)
+    } catch {
+      throw Failure(
+        "\(path(of: error.path)) is damaged: line \(error.line) \(error.reason). To repair it, \(error.remedy)."
+      )
+    }
+  }
+}

@@ -1,0 +1,68 @@
+import AWS
+import Operations
+
+/// The inventory beside the history, and what a comparison of the two shows.
+struct Records: Sendable {
+  var inventory: Inventory
+  var history: History
+
+  var cluster: ClusterDescription { inventory.cluster }
+
+  func recorded(_ kind: History.Resource, inZone zone: ID<HostedZone>? = nil) -> [String] {
+    history.ids(of: kind, inZone: zone?.description, cluster: cluster.name)
+  }
+
+  func fact(_ kind: History.Resource, _ id: some CustomStringConvertible, inZone zone: ID<HostedZone>? = nil)
+    -> History.Fact
+  {
+    .resource(kind, id, inZone: zone?.description, of: cluster.name)
+  }
+
+  /// False for a history that began after the cluster.
+  var isHistoryComplete: Bool { recorded(.history).contains("complete") }
+  var wasPreparedElsewhere: Bool { recorded(.history).contains("found") }
+  var recordedVPC: ID<VPC>? { recorded(.vpc).first.map(ID.init) }
+
+  /// Whether a deployment has tagged a data volume.
+  var hasLaunchTag: Bool { inventory.dataVolumes.contains { $0.volume.requirements != nil } }
+
+  /// Whether a volume belongs to no broker, and was not left when the data was deleted.
+  var hasStrayVolumes: Bool { !Set(inventory.otherVolumes.map(\.id.description)).isSubset(of: recorded(.remnant)) }
+
+  var areAllVolumesRecorded: Bool {
+    !inventory.volumeIDs.isEmpty && Set(inventory.volumeIDs.map(\.description)).isSubset(of: recorded(.volume))
+  }
+
+  /// What the history keeps when the user says that a cluster without an id is theirs.
+  var confirmation: [History.Fact] {
+    cluster.id != nil
+      ? [] : inventory.members.map { fact(.confirmed, $0.id) } + inventory.volumeIDs.map { fact(.confirmed, $0) }
+  }
+
+  /// A confirmation holds for as long as one of its instances or volumes is in use, and not for a later namesake.
+  var isConfirmed: Bool {
+    !Set(inventory.members.flatMap { ["\($0.id)", $0.disk?.description] }).isDisjoint(with: recorded(.confirmed))
+  }
+
+  var instanceVPCs: [ID<VPC>] { inventory.members.compactMap(\.instance.vpc) }
+
+  var hasPreparedSecurityGroup: Bool {
+    !Set(inventory.members.flatMap(\.instance.securityGroupIDs).map(\.description)).isDisjoint(
+      with: recorded(.securityGroup)
+    )
+  }
+
+  func runsOutsidePreparedVPC(_ chosen: ID<VPC>?) -> Bool {
+    guard let recordedVPC else { return false }
+    return !inventory.members.isEmpty && !instanceVPCs.contains(chosen ?? recordedVPC)
+  }
+
+  /// The VPC and the security group in the history.
+  var recordedNetwork: [String] { recorded(.vpc) + recorded(.securityGroup) }
+
+  /// A restore changes the volumes, but never the network.
+  var runsInOtherNetwork: Bool {
+    !instanceVPCs.isEmpty && !recordedNetwork.isEmpty && !instanceVPCs.contains { $0 == recordedVPC }
+      && !hasPreparedSecurityGroup
+  }
+}

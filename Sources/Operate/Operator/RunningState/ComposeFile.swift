@@ -1,0 +1,69 @@
+import Diagnostics
+import Text
+import YAML
+
+/// What a node's compose file shows of the state of its data.
+struct ComposeFile {
+  private let services: Mapping
+
+  /// A file that can't be read shows nothing.
+  init(_ text: String) {
+    var ignored: DiagnosticCollector = DiagnosticCollector()
+    let document: YAMLNode? = YAMLNode.parse(Source(name: "docker-compose.yml", text: text), into: &ignored)
+    services = document?.mapping?["services"]?.mapping ?? Mapping()
+  }
+
+  private func setting(_ name: String) -> String? {
+    services["broker"]?.mapping?["environment"]?.mapping?["KAFKA_\(name)"]?.scalar?.text
+  }
+
+  /// The voters of ZooKeeper and KRaft, without their ports.
+  ///
+  /// A single one has no address either.
+  var quorum: [String] {
+    services.entries.flatMap { $0.value.mapping?["environment"]?.mapping?.entries ?? [] }
+      .filter { $0.key.bytewise.hasSuffix("ZOOKEEPER_SERVERS") || $0.key.bytewise.hasSuffix("QUORUM_VOTERS") }
+      .compactMap(\.value.scalar?.text).flatMap { list in
+        let voters: [Substring] = list.split { $0 == "," || $0 == ";" }
+        return voters.map { String($0.prefix(before: ":").prefix(before: voters.count > 1 ? ":" : "@")) }
+      }
+  }
+
+  subscript(field: Requirements.Field) -> String? {
+    switch field {
+    case .release: releaseLine?.joined(by: ".")
+    case .protocol:
+      setting("INTER_BROKER_PROTOCOL_VERSION").flatMap(Self.line).flatMap { $0 == kafkaLine ? nil : $0.joined(by: ".") }
+    case .metadata: setting("PROCESS_ROLES").map { $0 == "broker" ? "kraft-isolated" : "kraft-combined" } ?? "zookeeper"
+    case .security: security
+    case .quorum: setting("CONTROLLER_QUORUM_BOOTSTRAP_SERVERS").map { _ in "dynamic" }
+    }
+  }
+
+  /// Nil for an image whose tag is no release.
+  private var releaseLine: [Int]? {
+    let parts: [Substring] = services["broker"]?.mapping?["image"]?.scalar?.text.bytewise.split(separator: ":") ?? []
+    return parts.dropFirst().lazy.filter { $0.bytewise.split(separator: ".").count > 2 }.compactMap {
+      Self.line(of: String($0))
+    }.first
+  }
+
+  /// Releases 5, 6 and 7 contain Kafka 2.x, 2.(x + 6) and 3.x.
+  ///
+  /// Later ones have no protocol setting.
+  private var kafkaLine: [Int]? { releaseLine.map { [$0[0] < 7 ? 2 : 3, $0[1] + ($0[0] == 6 ? 6 : 0)] } }
+
+  /// The first two numbers of a version such as `3.6-IV2`.
+  private static func line(of version: String) -> [Int]? {
+    let numbers: [Int] = version.prefix(before: "-").bytewise.split(separator: ".").prefix(2).compactMap { Int($0) }
+    return numbers.count == 2 ? numbers : nil
+  }
+
+  private var security: String {
+    guard setting("SSL_KEYSTORE_LOCATION")?.bytewise.hasPrefix("/etc/kafka/secrets") == true else { return "off" }
+    guard setting("SUPER_USERS")?.bytewise.contains("ANONYMOUS") == true else { return "on" }
+    let protocols: [Substring] = setting("LISTENER_SECURITY_PROTOCOL_MAP")?.bytewise.split(separator: ",") ?? []
+    return protocols.contains("\(setting("INTER_BROKER_LISTENER_NAME") ?? ""):SSL")
+      ? "plaintext-clients" : "plaintext-everybody"
+  }
+}

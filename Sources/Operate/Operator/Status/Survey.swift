@@ -1,0 +1,97 @@
+import AWS
+import Operations
+import Platform
+
+/// What EC2 and the nodes say about the brokers, from which `status` derives its advice.
+struct Survey: Sendable {
+  let inventory: Inventory
+  let untagged: [UntaggedInstance]
+  let formerInstances: [FormerInstance]
+  /// One for each running broker, in their order.
+  let answers: [(member: Member, answer: NodeAnswer)]
+
+  /// A survey that asks no node.
+  init(of inventory: Inventory, formerInstances: [FormerInstance] = []) {
+    (self.inventory, self.formerInstances, untagged, answers) = (inventory, formerInstances, [], [])
+  }
+
+  init(of inventory: Inventory, in context: Context) throws {
+    self.inventory = inventory
+    untagged = try UntaggedSearch(context: context, inventory: inventory).run()
+    formerInstances = try FormerInstance.all(in: inventory, from: context.aws)
+    let asked: [(member: Member, broker: Int)] = inventory.running.compactMap { member in
+      member.broker.flatMap(context.cluster.node).map { (member, $0.broker) }
+    }
+    try context.nodes.prepare(asked.map(\.member.instance))
+    answers = try asked.concurrentMap { member, broker in
+      let function: NodeFunction = .reportStatus(
+        broker: broker,
+        checksCluster: member.id == asked[0].member.id,
+        markers: context.cluster.fixes.map(\.marker)
+      )
+      return (member, NodeAnswer(try context.nodes.call(function, on: member.instance)))
+    }
+  }
+
+  var reports: [(broker: Int, report: NodeReport)] {
+    answers.compactMap { member, answer in member.broker.flatMap { broker in answer.report.map { (broker, $0) } } }
+  }
+
+  /// The brokers that any node sees.
+  var registeredBrokers: Set<Int> { Set(reports.flatMap(\.report.registeredBrokers)) }
+
+  /// The instances that have no broker yet, and may still get one.
+  var unclaimedMembers: [Member] {
+    inventory.members(of: nil).filter { member in !formerInstances.contains { $0.id == member.id } }
+  }
+
+  /// The instances that have no data volume, and are in a zone where no broker lacks an instance.
+  var strayMembers: [Member] {
+    let zones: [String] = inventory.brokersWithoutInstance.compactMap(inventory.dataZone)
+    return inventory.members(of: nil).filter { $0.disk == nil && !zones.contains($0.instance.zone) }
+  }
+
+  func condition(of broker: Int) -> BrokerCondition {
+    guard let member: Member = inventory.members(of: broker).first else {
+      return unclaimedMembers.contains { $0.instance.zone == inventory.dataZone(of: broker) }
+        ? .awaitingVolume : .noInstance
+    }
+    return switch answers.first(where: { $0.member.id == member.id })?.answer {
+    case nil: .notRunning(member)
+    case .report(let report)?: .reported(member, report)
+    case .failure(let error)?: .unreachable(member, error: error)
+    }
+  }
+}
+
+/// What is known about one broker.
+enum BrokerCondition {
+  case noInstance
+  /// An instance in the broker's zone has not attached a data volume yet.
+  case awaitingVolume
+  case notRunning(Member)
+  case unreachable(Member, error: String)
+  case reported(Member, NodeReport)
+
+  var member: Member? {
+    switch self {
+    case .noInstance, .awaitingVolume: nil
+    case .notRunning(let member), .unreachable(let member, _), .reported(let member, _): member
+    }
+  }
+
+  var report: NodeReport? {
+    if case .reported(_, let report) = self { report } else { nil }
+  }
+
+  /// The end of the broker's line.
+  var summary: String {
+    switch self {
+    case .noInstance: "no instance"
+    case .awaitingVolume: "booting"
+    case .notRunning(let member): member.instance.state.rawValue
+    case .unreachable: "no answer"
+    case .reported(_, let report): report.summary
+    }
+  }
+}
