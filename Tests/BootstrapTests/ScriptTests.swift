@@ -95,7 +95,7 @@ import Testing
     }
     for part in Self.parts {
       let lines = try String(contentsOfFile: "\(steps)/\(part)", encoding: .utf8).split(separator: "\n")
-      let line = lines.last { $0.contains("() {") } ?? lines[1]
+      let line = lines.last { $0.contains("() {") && !$0.contains(" # with ") } ?? lines[1]
       #expect(all.contains("\n\(line)\n"), "\(part)")
     }
   }

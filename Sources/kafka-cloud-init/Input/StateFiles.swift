@@ -1,14 +1,19 @@
 import Diagnostics
+import Operations
 import Platform
 import State
 
 extension PreviousState {
   /// Reads a cluster's output directory, which need not exist.
   init(directory: String) {
-    var failure: FileError?
-    do throws(FileError) { _ = try names(in: directory) } catch { failure = error }
+    // A directory that can't be listed may record a launch, which --not-launched must not ignore.
+    var (entries, failure): ([String], FileError?) = ([History.launchedPath], nil)
+    do throws(FileError) { entries = try names(in: directory) } catch {
+      if error.isMissing { entries = [] }
+      failure = error
+    }
     self = StateLoader.load(directory) { path in
-      (try? names(in: "\(directory)/\(path)")) ?? []
+      path.isEmpty ? entries : (try? names(in: "\(directory)/\(path)")) ?? []
     } read: { path in
       do throws(FileError) {
         // A directory that can't be listed is not empty.

@@ -51,7 +51,7 @@ import Testing
   private let strace = "strace -f --seccomp-bpf"
 
   private static let calls = [
-    "openat", "mkdir", "write", "close", "linkat", "chmod", "chown", "renameat2", "unlink", "rmdir",
+    "openat", "mkdir", "write", "close", "linkat", "chmod", "lchown", "renameat2", "unlink", "rmdir",
   ]
 
   @Test(.enabled(if: canInject, "needs strace and permission to trace"), arguments: calls)
