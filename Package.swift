@@ -26,7 +26,7 @@ let delivery: [Target.Dependency] = bootstrap + ["Delivery"]
 let state: [Target.Dependency] = delivery + ["Operations", "State"]
 let rendering: [Target.Dependency] = state + ["Change", "Pages", "Rendering"]
 /// The operator knows a cluster only by its stored description.
-let operating: [Target.Dependency] = facts + ["Platform", "Profile", "Bootstrap", "Operations", "State", "AWS"]
+let operating: [Target.Dependency] = facts + ["Platform", "Bootstrap", "Operations", "State", "AWS"]
 
 let package = Package(
   name: "kafka-cloud-init",

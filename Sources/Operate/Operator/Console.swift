@@ -43,7 +43,7 @@ final class Console: Sendable {
       log("")
       return ""
     }
-    return answer.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    return answer.utf8.split { " \t\r\n".utf8.contains($0) }.map(Substring.init).joined(separator: " ")
   }
 
   /// Accepts only a whole word, because a user who does not expect the question may have typed the next command already.

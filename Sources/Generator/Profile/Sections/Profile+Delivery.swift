@@ -1,5 +1,6 @@
 package import Catalog
 package import Diagnostics
+package import Text
 import YAML
 
 extension Schema {

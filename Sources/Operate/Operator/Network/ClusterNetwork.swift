@@ -110,7 +110,7 @@ extension Records {
 
   /// A zone that the profile names is the user's.
   func isOwn(_ zone: HostedZone) -> Bool {
-    "\(zone.id)" != cluster.dns.existingZone && (zone.comment == zoneComment || recorded(.zone).contains("\(zone.id)"))
+    "\(zone.id)" != cluster.dns.existingZone && (zone.comment == zoneComment || hasRecorded(.zone, zone.id))
   }
 
   func belongsToNeighbor(_ zone: HostedZone) -> Bool {

@@ -1,7 +1,6 @@
 import AWS
 import Operations
 import Platform
-import Profile
 import Text
 
 /// Points the brokers' host names to their instances, for a cluster whose nodes don't do that themselves.
@@ -76,7 +75,7 @@ struct DNSChanges {
   private func planUse(ofReservedName host: String, in id: ID<HostedZone>, draft: Draft) throws {
     let records: Records = draft.records
     guard !draft.classification.mayHaveRun, let zone: HostedZone = try network.details(of: id),
-      !records.recorded(.placeholder, inZone: id).contains(host), !records.isOwn(zone),
+      !records.hasRecorded(.placeholder, host, inZone: id), !records.isOwn(zone),
       records.isHistoryComplete || records.belongsToNeighbor(zone)
     else { return }
     // With the user's own security groups, no tagged resource shows that another checkout of this cluster has written a placeholder.

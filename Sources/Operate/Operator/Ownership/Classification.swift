@@ -110,7 +110,7 @@ extension Records {
         ($0.startTime, $0.snapshotID) < ($1.startTime, $1.snapshotID)
       })
     else { return false }
-    return (newest.finalTime == nil || newest.stage != nil) && !recorded(.remnant).contains("\(newest.snapshotID)")
+    return (newest.finalTime == nil || newest.stage != nil) && !hasRecorded(.remnant, newest.snapshotID)
   }
 
   fileprivate func ownership(in state: Classification.State, given evidence: some Evidence) throws
@@ -171,7 +171,7 @@ extension Records {
     else { return nil }
     let brokers: [Int] = cluster.brokers.filter { broker in
       !inventory.dataVolumes(of: broker).isEmpty
-        || snapshots.contains { $0.taggedBroker == broker && volumes.contains("\($0.volumeID)") }
+        || snapshots.contains { $0.taggedBroker == broker && volumes.contains($0.volumeID.description) }
     }
     return brokers.isEmpty ? nil : brokers
   }

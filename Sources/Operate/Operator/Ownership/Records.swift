@@ -12,6 +12,12 @@ struct Records: Sendable {
     history.ids(of: kind, inZone: zone?.description, cluster: cluster.name)
   }
 
+  func hasRecorded(_ kind: History.Resource, _ id: some CustomStringConvertible, inZone zone: ID<HostedZone>? = nil)
+    -> Bool
+  {
+    recorded(kind, inZone: zone).contains(id.description)
+  }
+
   func fact(_ kind: History.Resource, _ id: some CustomStringConvertible, inZone zone: ID<HostedZone>? = nil)
     -> History.Fact
   {
@@ -19,8 +25,8 @@ struct Records: Sendable {
   }
 
   /// False for a history that began after the cluster.
-  var isHistoryComplete: Bool { recorded(.history).contains("complete") }
-  var wasPreparedElsewhere: Bool { recorded(.history).contains("found") }
+  var isHistoryComplete: Bool { hasRecorded(.history, "complete") }
+  var wasPreparedElsewhere: Bool { hasRecorded(.history, "found") }
   var recordedVPC: ID<VPC>? { recorded(.vpc).first.map(ID.init) }
 
   /// Whether a deployment has tagged a data volume.

@@ -24,7 +24,7 @@ struct ComposeFile {
     services.entries.flatMap { $0.value.mapping?["environment"]?.mapping?.entries ?? [] }
       .filter { $0.key.bytewise.hasSuffix("ZOOKEEPER_SERVERS") || $0.key.bytewise.hasSuffix("QUORUM_VOTERS") }
       .compactMap(\.value.scalar?.text).flatMap { list in
-        let voters: [Substring] = list.split { $0 == "," || $0 == ";" }
+        let voters: [Substring] = list.bytewise.replacing(";", with: ",").bytewise.split(separator: ",")
         return voters.map { String($0.prefix(before: ":").prefix(before: voters.count > 1 ? ":" : "@")) }
       }
   }
@@ -63,7 +63,7 @@ struct ComposeFile {
     guard setting("SSL_KEYSTORE_LOCATION")?.bytewise.hasPrefix("/etc/kafka/secrets") == true else { return "off" }
     guard setting("SUPER_USERS")?.bytewise.contains("ANONYMOUS") == true else { return "on" }
     let protocols: [Substring] = setting("LISTENER_SECURITY_PROTOCOL_MAP")?.bytewise.split(separator: ",") ?? []
-    return protocols.contains("\(setting("INTER_BROKER_LISTENER_NAME") ?? ""):SSL")
+    return protocols.contains(where: "\(setting("INTER_BROKER_LISTENER_NAME") ?? ""):SSL".bytewise.elementsEqual)
       ? "plaintext-clients" : "plaintext-everybody"
   }
 }

@@ -138,7 +138,7 @@ struct RunningStateCheck {
       }
     }
     return try git("log", "--all", "--format=%h", "--", ClusterScript.path).first { commit in
-      try git("show", "\(commit):./\(ClusterScript.path)").contains("REQUIRES='\(state)'")
+      try git("show", "\(commit):./\(ClusterScript.path)").contains(where: "REQUIRES='\(state)'".bytewise.elementsEqual)
     }
   }
 }

@@ -29,7 +29,7 @@ struct AuthorityKey {
   }
 
   func isOwn(_ key: ID<KMSKey>, records: Records) throws -> Bool {
-    try records.recorded(.key).contains("\(key)") || description(of: key) == ownDescription
+    try records.hasRecorded(.key, key) || description(of: key) == ownDescription
   }
 
   /// A key that is gone counts as one that is being deleted.
@@ -51,7 +51,7 @@ struct AuthorityKey {
         continue
       }
       // A key that no history records may be from a command that was interrupted between the alias and the rotation.
-      if isCreatedByOperator, hasOwnAlias, !execution.records.recorded(.key).contains("\(key)"),
+      if isCreatedByOperator, hasOwnAlias, !execution.records.hasRecorded(.key, key),
         try description(of: key) == ownDescription
       {
         _ = try Lookup(tolerating: \.isDenial) { try context.aws.enableRotation(of: key) }

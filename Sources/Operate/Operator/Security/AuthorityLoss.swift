@@ -51,7 +51,7 @@ struct AuthorityLoss {
     let security: [String] = inventory.dataVolumes.compactMap {
       $0.volume.requirements.flatMap { Requirements($0)[.security] }
     }
-    guard draft.classification.mayHaveRun, !security.contains("off") else { return false }
+    guard draft.classification.mayHaveRun, security.allSatisfy({ $0 != "off" }) else { return false }
     if draft.records.history.has(.authority) { return true }
     if isAsPrepared && draft.records.recorded(.parameter).isEmpty { return false }
     // A stack or module sets the tag of the first stage before the CA exists.

@@ -1,6 +1,7 @@
 import Diagnostics
 import Profile
 import Services
+import Text
 
 extension Diagnostic.ID {
   static let openToTheWorld: Self = .init("open-to-the-world")

@@ -1,5 +1,3 @@
-import Text
-
 /// A range of IPv4 addresses in CIDR notation.
 package struct AddressRange: Sendable, Equatable, CustomStringConvertible {
   /// The network address as an integer.
@@ -38,7 +36,7 @@ package struct AddressRange: Sendable, Equatable, CustomStringConvertible {
   }
 
   /// Parses a dotted-decimal address, rejecting non-canonical forms such as leading zeros.
-  static func number(_ address: String) -> UInt32? {
+  package static func number(_ address: String) -> UInt32? {
     let parts = address.bytewise.split(separator: ".", omittingEmptySubsequences: false)
     let numbers = parts.compactMap { UInt8($0) }
     guard parts.count == 4, numbers.count == 4, zip(parts, numbers).allSatisfy({ $0 == String($1) }) else { return nil }

@@ -1,5 +1,5 @@
-import Profile
 import Testing
+import Text
 
 @Suite struct AddressRangeTests {
   @Test(arguments: ["0.0.0.0/0", "10.0.0.0/8", "128.0.0.0/1", "192.0.2.1/32", "255.255.255.254/31"])
