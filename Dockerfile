@@ -11,7 +11,7 @@ RUN make build && mkdir -p "/$TARGETARCH/" && strip -o "/$TARGETARCH/kafka-cloud
 FROM debian:trixie-slim
 # SSH refuses a user without an account, which libnss-unknown provides for any user id.
 RUN apt-get update -q \
-    && apt-get install -q -y --no-install-recommends awscli ca-certificates libnss-unknown openssh-client openssl \
+    && apt-get install -q -y --no-install-recommends awscli ca-certificates curl libnss-unknown openssh-client openssl \
     && rm -rf /var/lib/apt/lists/*
 # A release replaces the build stage with a directory that has the tested executable of each architecture.
 ARG TARGETARCH

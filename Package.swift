@@ -26,7 +26,8 @@ let delivery: [Target.Dependency] = bootstrap + ["Delivery"]
 let state: [Target.Dependency] = delivery + ["Operations", "State"]
 let rendering: [Target.Dependency] = state + ["Change", "Pages", "Rendering"]
 /// The operator knows a cluster only by its stored description.
-let operating: [Target.Dependency] = facts + ["Platform", "Bootstrap", "Operations", "State", "AWS"]
+let operating: [Target.Dependency] =
+  facts + ["Platform", "Cluster", "Bootstrap", "Delivery", "Operations", "State", "AWS"]
 
 let package = Package(
   name: "kafka-cloud-init",
@@ -96,7 +97,7 @@ let package = Package(
     .target(name: "State", dependencies: delivery + ["Operations"], path: "Sources/Operate/State"),
     .target(name: "Change", dependencies: state, path: "Sources/Operate/Change"),
     .target(name: "Verification", dependencies: cluster + ["Platform"], path: "Sources/Operate/Verification"),
-    .target(name: "AWS", dependencies: ["Text", "Platform"], path: "Sources/Operate/AWS"),
+    .target(name: "AWS", dependencies: text + ["YAML", "Platform"], path: "Sources/Operate/AWS"),
     .target(name: "Operator", dependencies: operating, path: "Sources/Operate/Operator"),
 
     .target(name: "Rendering", dependencies: state + ["Change", "Pages"]),

@@ -13,6 +13,8 @@ package struct RenderedNodeGroup: Sendable {
   /// The encoding of the user-data that is sent to EC2.
   package let encoding: Encoding
   let userData: UserData
+  /// `launchedBytes` in base64, which several files contain.
+  let launchedBase64: String
 
   /// Combines a launch template with its user-data in the requested encoding.
   ///
@@ -22,6 +24,7 @@ package struct RenderedNodeGroup: Sendable {
     self.nodes = nodes
     self.userData = userData
     self.encoding = userData.gzip != nil && !encoding.isCompressed ? .gzipBase64 : encoding
+    launchedBase64 = base64(self.encoding.isCompressed ? userData.compressed : userData.document)
   }
 
   /// The launch template's name, directory and image.
@@ -31,17 +34,19 @@ package struct RenderedNodeGroup: Sendable {
   package var document: [UInt8] { userData.document }
 
   /// The bytes that count towards EC2's size limit: the user-data after any compression, but before base64.
-  package var launchedBytes: [UInt8] { encoding.isCompressed ? compressed : document }
-
-  private var compressed: [UInt8] { userData.gzip ?? Compressor.zlib.gzip(document) }
+  package var launchedBytes: [UInt8] { encoding.isCompressed ? userData.compressed : document }
 
   /// The user-data in the given encoding.
   package func encoded(_ encoding: Encoding) -> [UInt8] {
     switch encoding {
     case .plain: document
-    case .gzip: compressed
+    case .gzip: userData.compressed
     case .base64: Array(base64(document).utf8)
-    case .gzipBase64: Array(base64(compressed).utf8)
+    case .gzipBase64: Array((self.encoding.isCompressed ? launchedBase64 : base64(userData.compressed)).utf8)
     }
   }
+}
+
+extension UserData {
+  fileprivate var compressed: [UInt8] { gzip ?? Compressor.zlib.gzip(document) }
 }

@@ -2,6 +2,7 @@
 import Profile
 import TestSupport
 import Testing
+import Text
 
 /// The address ranges of Docker's networks.
 @Suite struct ContainerNetworkTests {

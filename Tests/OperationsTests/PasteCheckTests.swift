@@ -24,6 +24,33 @@ import Testing
     #expect(lines == ["should be broker 2", "3", "Prepared", "surplus instance"])
   }
 
+  @Test func `no repair deletes a data volume with its instance`() throws {
+    let lines = try linesInNewAccount(
+      """
+      touch lab/no-claim; draw; administrator prepare; console output/orders < log; cluster prepare
+      first=$(running); sleep 1
+      aws ec2 run-instances --launch-template 'LaunchTemplateName=orders-broker-1,Version=$Latest' --subnet-id $(default_subnet a) > started
+      second=$(running | grep -vx $first)
+      aws ec2 modify-instance-attribute --instance-id $second --block-device-mappings 'DeviceName=/dev/sdf,Ebs={DeleteOnTermination=true}'
+      refused "If $second is the surplus|DeleteOnTermination=false|terminate-instances" cluster prepare | sed s/$second/it/
+      """
+    )
+    #expect(lines == ["If it is the surplus", "DeleteOnTermination=false", "terminate-instances"])
+  }
+
+  @Test func `a broker in another zone is relocated, not launched again with a blank volume`() throws {
+    let lines = try linesInNewAccount(
+      """
+      touch lab/no-claim; draw_three draw; administrator prepare
+      sed s/$(default_subnet b)/$(default_subnet a)/ log | console output/orders
+      cluster prepare; said 'relocate 2|blank volume'
+      cluster relocate 2 --blank-volumes
+      cluster prepare; said '^(Warning|Error|Prepared)'
+      """
+    )
+    #expect(lines == ["relocate 2", "Prepared"])
+  }
+
   @Test(arguments: ["draw", "draw_group"])
   func `prepare, status and delete name an instance without tags`(draw: String) throws {
     let lines = try linesInNewAccount(
@@ -135,22 +162,6 @@ import Testing
       """
     )
     #expect(lines == ["V2 only", "does not require metadata tokens", "V2 only", "Prepared"])
-  }
-
-  @Test(arguments: [
-    ("balanced-only", false), ("balanced-best-effort", true), ("reservations-then-balanced", true), ("None", false),
-  ])
-  func `every zone distribution that can leave the volume's zone is reported`(strategy: String, isReported: Bool) throws
-  {
-    let outcome = try Scratch().shell(
-      """
-      . '\(Scratch.checkout.path)/Sources/Operate/Operations/Commands/Checks/paste.sh'
-      or_skip() { printf '%s\\t' 3 3 EC2 66 100 subnet-1,subnet-2 \(strategy) AZRebalance; }
-      nodes() { seq 3; }; has_shared_template() { :; }; review_subnets() { :; }; report_warning() { echo "$*"; }
-      IDENTITY=volume review_group orders-brokers
-      """
-    )
-    #expect(outcome.output.contains("Balanced only") == isReported && outcome.errors.isEmpty, "\(outcome)")
   }
 
   @Test(arguments: [("debian-12", "", true), ("ubuntu-24.04", "", false), ("ubuntu-24.04", "\\n", true)])

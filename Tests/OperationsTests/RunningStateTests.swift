@@ -70,20 +70,18 @@ extension ClusterScriptTests {
       """
       group=$(aws ec2 describe-security-groups --group-names kafka-shop --query 'SecurityGroups[].GroupId' --output text)
       rule() { aws ec2 $1-security-group-ingress --group-id $group --protocol tcp --port $2 --cidr $3 > /dev/null; }
-      curl() { echo $ADDRESS; }
-      export -f curl
       render --set network.clients=[vpc]
       rule authorize 22 203.0.113.9/32
       touch lab/no-agent
-      ADDRESS=198.51.100.1 cluster launch --no-wait
+      OWN_ADDRESS=198.51.100.1 cluster launch --no-wait
       rule revoke 9092 172.31.0.0/16
       : > lab/said
-      ADDRESS=198.51.100.2 cluster launch --no-wait
+      OWN_ADDRESS=198.51.100.2 cluster launch --no-wait
       sed -n "s/ of the security group $group//p" lab/said | cut -d , -f 1 | named plan
       addresses() { aws ec2 describe-security-groups --group-ids $group --output text | grep -oE '[0-9.]+/32' | sort | xargs; }
       addresses | named addresses
       rm lab/no-agent
-      ADDRESS=198.51.100.3 cluster launch --no-wait
+      OWN_ADDRESS=198.51.100.3 cluster launch --no-wait
       addresses | named 'addresses with the agent'
       """
     )

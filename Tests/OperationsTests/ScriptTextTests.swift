@@ -37,7 +37,7 @@ import Testing
     let help = try scratch.shell("cd output; bash kraft-dev/cluster.sh status --help")
     #expect(help.status == 0 && help.output.contains("\n  status\n    Print one line for each broker"))
     let start = try scratch.shell("trap '' PIPE; output/kraft-dev/cluster.sh --help | head -n 2")
-    #expect(start.output.contains("\ncommands: launch prepare ") && !start.errors.contains("unknown option"))
+    #expect(start.output.contains("\ncommands: launch replace ") && !start.errors.contains("unknown option"))
   }
 
   @Test func `a script is settings and whole source files, defines all that it uses, and passes shellcheck`() throws {

@@ -11,7 +11,6 @@ func linesInNewAccount(_ script: String) throws -> [String] {
     """
     export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount()) AWS_REGION=us-east-1 AWS_DEFAULT_REGION=us-east-1 AWS_MAX_ATTEMPTS=1
     export LAB=$PWD/lab CLUSTER=orders PATIENCE=0 CALM=0 PATH=\(LocalAWS.commands):$PATH
-    curl() { echo 198.51.100.7; }; export -f curl
     . '\(Scratch.checkout.path)/Tests/OperationsTests/shared-account.sh'
     \(script)
     """,
@@ -72,21 +71,57 @@ func linesInNewAccount(_ script: String) throws -> [String] {
     #expect(lines == [advice, "kafka-1.orders.internal.", "1"])
   }
 
+  @Test(arguments: ["prepare", "launch --no-wait"])
+  func `a backup policy that was edited to keep months is not reset without a yes`(command: String) throws {
+    let lines = try linesInNewAccount(
+      #"""
+      draw_group --set backup.days=7; cluster \#(command)
+      id=$(query 'Policies[].PolicyId' dlm get-lifecycle-policies)
+      details() { aws dlm get-lifecycle-policy --policy-id $id --query Policy.PolicyDetails --output json; }
+      aws dlm update-lifecycle-policy --policy-id $id --policy-details "$(details | sed s/DAYS/MONTHS/)"
+      refused 'DELETE backups after 7 days' cluster \#(command)
+      details | grep -oE 'DAYS|MONTHS'
+      cluster \#(command) --yes; details | grep -oE 'DAYS|MONTHS'
+      """#
+    )
+    #expect(lines == ["DELETE backups after 7 days", "MONTHS", "DAYS"])
+  }
+
+  @Test(arguments: ["prepare", "launch --no-wait"])
+  func `a single broker that waits for its lost volume gets the approved blank one`(command: String) throws {
+    let lines = try linesInNewAccount(
+      #"""
+      draw --set data.claim=true --set 'route53={}'; cluster prepare; console output/orders < log; cluster prepare
+      touch lab/no-claim
+      volume=$(query 'Volumes[].VolumeId' ec2 describe-volumes --filters Name=tag-key,Values=kafka-broker-id)
+      aws ec2 detach-volume --volume-id $volume --instance-id $(running) --device /dev/sdf > log; aws ec2 delete-volume --volume-id $volume
+      refused 'pass --blank-volumes' cluster \#(command)
+      rm lab/no-claim; cluster \#(command) --blank-volumes
+      query 'length(Volumes)' ec2 describe-volumes --filters Name=tag-key,Values=kafka-broker-id
+      """#
+    )
+    #expect(lines == ["pass --blank-volumes", "1"])
+  }
+
   @Test func `the script and the variables find a hosted zone on the second page`() throws {
     let lines = try linesInNewAccount(
       #"""
       draw_group; cluster prepare
       cat > lab/replies << 'END'
       if [[ $* = *zones-by-vpc* && $* != *--next-token* ]]; then
-        if [[ $* = *'[[[NextToken'* ]]; then printf 'two\nother.test.\tZ1\n'; else printf 'None\ttwo\n'; fi
+        case $* in
+          *'--output json') echo '{"HostedZoneSummaries": [{"Name": "other.test.", "HostedZoneId": "Z1"}], "NextToken": "two"}' ;;
+          *'[[[NextToken'*) printf 'two\nother.test.\tZ1\n' ;;
+          *) printf 'None\ttwo\n' ;;
+        esac
         exit
       fi
       END
-      cluster prepare --dry-run; said 'Create the private' || echo found
+      for command in prepare launch; do cluster $command --dry-run; said 'Create the private' || echo found; done
       . output/orders/variables.sh; zones | grep -cx "${ZONE##*/}"
       """#
     )
-    #expect(lines == ["found", "1"])
+    #expect(lines == ["found", "found", "1"])
   }
 
   @Test func `an old AWS CLI and a shared VPC stop a launch before anything is billed`() throws {

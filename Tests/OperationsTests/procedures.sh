@@ -10,8 +10,7 @@ cluster.sh() { "output/$CLUSTER/cluster.sh" "$@" 2>> lab/said < <(yes "${ANSWER:
 ./output/orders/cluster.sh() { cluster.sh "$@"; }
 ./output/kraft-prod/cluster.sh() { cluster.sh "$@"; }
 # cluster.sh asks for this machine's public address before it opens SSH.
-curl() { if [[ $* = *checkip* ]]; then echo 203.0.113.7; else command curl "$@"; fi; }
-export -f curl
+export OWN_ADDRESS=203.0.113.7
 query() { aws "${@:2}" --output text --query "$1"; }
 fail() { echo "$*" >&2 && exit 1; }
 # `set -e` ignores the status of `! COMMAND`.

@@ -24,7 +24,7 @@ struct AWSClientTests {
 
   @Test func `a state that AWS adds later is read as unknown`() throws {
     let volume =
-      #"{"VolumeId": "vol-1", "State": "new", "AvailabilityZone": "a", "CreateTime": "2026-12-20T03:00:07.120Z"}"#
+      #"{"VolumeId": "vol-1", "State": "new", "AvailabilityZone": "a", "VolumeType": "gp3", "Size": 1, "CreateTime": "2026-12-20T03:00:07.120Z"}"#
     let listed = try volumes(after: .success(#"{"Volumes": [\#(volume)]}"#))
     #expect(listed.map(\.state) == [.unknown] && listed.map(\.createTime.minute) == ["2026-12-20T03:00"])
   }

@@ -32,7 +32,12 @@ import Testing
     cluster["dataVolume"] = (cluster["dataVolume"] as? [String: Any])?.merging([
       "requirements": requires, "backupTag": "shop",
     ]) { $1 }
-    cluster["stage"] = stage.map { ["number": 1, "addsBrokers": false, "name": $0] }
+    cluster["stage"] = stage.map {
+      [
+        "number": 1, "purpose": "", "addsBrokers": false, "altersQuorum": false,
+        "name": $0,
+      ]
+    }
     let snapshots = try ProcessResult.json([
       "Snapshots": days.flatMap { day in
         ["1", "2", "3"].map { broker -> [String: Any] in

@@ -16,6 +16,7 @@ import Testing
   init() throws {
     scratch = try Scratch()
     try scratch.write("123456789012 us-east-1\nup 1 2 3\n", to: "output/shop/launched-in")
+    try scratch.write("#cloud-config\n", to: "output/shop/brokers/user-data.yaml")
     for broker in 1...3 { fake.addBroker(broker, report: "") }
     fake.replies = Self.reply
   }
@@ -92,7 +93,9 @@ import Testing
     let (approved, machine) = (plan.approve { _ in }, fake.machine())
     let aws = try fake.context(on: machine).aws
     #expect(throws: ApprovedPlan.Refusal.self) { try aws.stop([ID("i-1"), ID("i-2")], under: approved) }
-    #expect(throws: ApprovedPlan.Refusal.self) { try aws.removeTag("Name", from: [ID("i-1")], under: approved) }
+    #expect(throws: ApprovedPlan.Refusal.self) {
+      try aws.removeTag("Name", from: [ID<Instance>("i-1")], under: approved)
+    }
     try aws.stop([ID("i-1")], under: approved)
     #expect(machine.requests.map(\.arguments) == [["ec2", "stop-instances", "--instance-ids", "i-1"]])
   }
@@ -153,7 +156,11 @@ import Testing
       }
     }
     let cluster = try describe("") {
-      $0.replacing(#""ssh" :"#, with: #""stage": {"number": 1, "name": "grow", "addsBrokers": true}, "ssh":"#)
+      $0.replacing(
+        #""ssh" :"#,
+        with:
+          #""stage": {"number": 1, "name": "grow", "purpose": "", "addsBrokers": true, "altersQuorum": true}, "ssh":"#
+      )
     }
     let outcome = try run(MoveCommand(brokers: [1]), of: cluster).outcome
     let expected = ["check_caught_up", "join_quorum"].flatMap { step in (1...3).map { "i-\($0) \(step)" } }
@@ -274,7 +281,8 @@ import Testing
       case "describe-key":
         try .json([
           "KeyMetadata": [
-            "KeyId": "key-of-orders", "KeyState": "Enabled", "Description": "Authority of the Kafka cluster orders",
+            "KeyId": "key-of-orders", "Arn": "arn:aws:kms:us-east-1:123456789012:key/key-of-orders",
+            "KeyManager": "CUSTOMER", "KeyState": "Enabled", "Description": "Authority of the Kafka cluster orders",
           ]
         ])
       default: try Self.reply(to: request)

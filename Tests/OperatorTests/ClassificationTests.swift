@@ -63,7 +63,7 @@ import Testing
       ]
       return [
         "VolumeId": "vol-\(broker)", "State": "available", "AvailabilityZone": "us-east-1a",
-        "CreateTime": "2026-01-02T00:00:00Z",
+        "CreateTime": "2026-01-02T00:00:00Z", "VolumeType": "gp3", "Size": 100,
         "Attachments": list("attached", [["InstanceId": "i-9"]]),
         "Tags": tags(broker: has("no-broker-tags") ? nil : broker, others),
       ]
@@ -72,7 +72,7 @@ import Testing
     func instance(_ broker: Int, day: Int = 3) -> [String: Any] {
       [
         "InstanceId": "i-\(broker)", "State": ["Name": "running"], "LaunchTime": "2026-01-0\(day)T00:00:00Z",
-        "ImageId": "ami-1",
+        "ImageId": "ami-1", "InstanceType": "m5.large",
         "Placement": ["AvailabilityZone": "us-east-1a"], "VpcId": has("other-vpc") ? "vpc-2" : "vpc-1",
         "Tags": tags(broker: broker),
         "SecurityGroups": [["GroupId": has("other-group") ? "sg-2" : "sg-1"]],
@@ -120,14 +120,22 @@ import Testing
             + list("final-snapshot", [snapshot(2, final: "2026-01-04")])
         ])
       case "describe-auto-scaling-groups":
-        try .json(["AutoScalingGroups": list("group", [["Tags": tags(broker: nil)]])])
+        try .json(["AutoScalingGroups": list("group", [FakeCluster.group(["Tags": tags(broker: nil)])])])
       case "describe-security-groups":
-        try .json(["SecurityGroups": list("security-group", [["Tags": tags(broker: nil)]])])
+        try .json([
+          "SecurityGroups": list(
+            "security-group",
+            [["GroupId": "sg-1", "GroupName": "kafka-shop", "IpPermissions": [], "Tags": tags(broker: nil)]]
+          )
+        ])
       case "list-hosted-zones-by-vpc":
         try .json(["HostedZoneSummaries": [["Name": "shop.internal.", "HostedZoneId": "Z1"]]])
       case "get-hosted-zone":
         try .json([
-          "HostedZone": ["Config": ["Comment": has("shared-zone") ? "Company" : "Created by kafka-cloud-init for shop"]]
+          "HostedZone": [
+            "Id": "/hostedzone/Z1", "Name": "shop.internal.",
+            "Config": ["Comment": has("shared-zone") ? "Company" : "Created by kafka-cloud-init for shop"],
+          ]
         ])
       case "list-resource-record-sets":
         try .json([

@@ -27,6 +27,9 @@ struct FakeCluster: NodeAccess {
     var state = "in-use"
     var name: String?
     var created = FakeMachine.start
+    var type = "gp3"
+    var size = 100
+    var iops = 3000
   }
 
   var instances: [Machine] = []
@@ -73,10 +76,12 @@ struct FakeCluster: NodeAccess {
       cluster: cluster,
       history: try output.history(),
       files: try RenderedFiles(of: cluster, in: output),
+      command: .status,
       options: options,
       directory: output,
       scratch: directory,
       account: "123456789012",
+      partition: "aws",
       region: "us-east-1",
       aws: AWSClient(runner: machine, environment: [:]) { _ in },
       nodes: self,
@@ -116,12 +121,19 @@ struct FakeCluster: NodeAccess {
         ]
       ])
     case "describe-auto-scaling-groups":
-      try .json(["AutoScalingGroups": [["SuspendedProcesses": suspendedProcesses.map { ["ProcessName": $0] }]]])
+      try .json([
+        "AutoScalingGroups": [Self.group(["SuspendedProcesses": suspendedProcesses.map { ["ProcessName": $0] }])]
+      ])
     case "describe-images": try .json(["Images": []])
     case "describe-scaling-activities": try .json(["Activities": []])
     case "get-console-output": try .json(["Output": "kafka-node: step claim failed: no data volume is available\r\n"])
     default: nil
     }
+  }
+
+  /// An Auto Scaling group with these further members.
+  static func group(_ members: [String: Any]) -> [String: Any] {
+    members.merging(["MinSize": 3, "MaxSize": 3, "HealthCheckType": "EC2"]) { own, _ in own }
   }
 
   private static func tags(broker: Int?, _ others: [String: String?]) -> [[String: String]] {
@@ -132,7 +144,7 @@ struct FakeCluster: NodeAccess {
   private static func entry(_ instance: Machine) -> [String: Any] {
     [
       "InstanceId": instance.id, "State": ["Name": "running"], "LaunchTime": instance.launched, "ImageId": "ami-1",
-      "Placement": ["AvailabilityZone": "us-east-1\(instance.zone)"],
+      "InstanceType": "m5.large", "VpcId": "vpc-1", "Placement": ["AvailabilityZone": "us-east-1\(instance.zone)"],
       "Tags": tags(broker: instance.broker, ["aws:autoscaling:groupName": "group"]),
       "BlockDeviceMappings": instance.disk.map { [["DeviceName": "/dev/sdf", "Ebs": ["VolumeId": $0]]] } ?? [],
     ]
@@ -141,6 +153,7 @@ struct FakeCluster: NodeAccess {
   private static func entry(_ volume: Disk) -> [String: Any] {
     [
       "VolumeId": volume.id, "State": volume.state, "AvailabilityZone": "us-east-1\(volume.zone)",
+      "VolumeType": volume.type, "Size": volume.size, "Iops": volume.iops, "Throughput": 125,
       "CreateTime": volume.created, "Tags": tags(broker: volume.broker, ["Name": volume.name]),
       "Attachments": volume.instance.map { [["InstanceId": $0]] } ?? [],
     ]

@@ -22,7 +22,8 @@ import Testing
   private func errors(of command: String...) -> String {
     let machine = FakeMachine { request in
       request.operation == "get-caller-identity"
-        ? try .json(["Account": "123456789012"]) : try FakeCluster().answer(to: request)
+        ? try .json(["Account": "123456789012", "Arn": "arn:aws:iam::123456789012:user/a"])
+        : try FakeCluster().answer(to: request)
     }
     #expect(
       ClusterOperator(effects: machine.effects).run(script: "\(scratch.url.path)/shop/cluster.sh", arguments: command)

@@ -42,8 +42,6 @@
 #   dns-removal.sh       Deletes a pasted cluster's DNS records, hosted zones and associations.
 #   kept-settings.sh     Keeps the security groups and the instance profile that were added to a launch template by hand.
 #   backup-policy.sh     Creates and deletes the backup policy.
-#   prepare.sh           The command `prepare`.
-#   paste.sh             Checks what was entered in the EC2 console.
 #   backup-tags.sh       Finds the backup policy, and tags the data volumes for it.
 #   bundle.sh            Stores, reads and deletes the bundle.
 #   zones.sh             Finds and creates the hosted zone of the host names.
@@ -73,6 +71,7 @@
 #   replicas.sh          Changes replication factors.
 #   stage.sh             Runs the steps of a stage, and records its progress.
 #   stage-backups.sh     Takes snapshots before and after a stage.
+#   prepare-help.sh      The help of `prepare`, which kafka-cloud-init runs.
 #   connect-help.sh      The help of `connect`, which kafka-cloud-init runs.
 #   status-help.sh       The help of `status`, which kafka-cloud-init runs.
 #   lag-help.sh          The help of `lag`, which kafka-cloud-init runs.
@@ -127,7 +126,6 @@ FLUSHES_BY_DEFAULT='yes'
 REQUIRES='release:8.3/metadata:kraft-combined/security:off/quorum:1'
 COST='22'
 PRICE_CAVEAT=' at us-east-1 prices'
-BOOTSTRAP_SERVERS='kafka-1:9092'
 STOPPED_COST='3'
 ALARMS=''
 ALARM_STACK=''
@@ -141,7 +139,6 @@ AWAITS_CLIENTS='yes'
 CONNECT_WITHOUT_ROLE=''
 NAMES_CLIENTS=''
 NAMES_VPC=''
-DECODES_USER_DATA='yes'
 SSH_USER='ec2-user'
 SSH_ADDRESS='PublicIpAddress'
 PUBLIC_LISTENER=''
@@ -197,7 +194,7 @@ VOTERS='1'
 DYNAMIC_QUORUM=''
 MIGRATING=''
 RESTARTS_ONLY_BROKER=''
-HANDED_OVER='connect status lag logs shell ui tunnel stop start move topics'
+HANDED_OVER='prepare connect status lag logs shell ui tunnel stop start move topics'
 USER_DATA_FILE='user-data.yaml'
 PASTED=''
 ACCEPTED_HASHES='1:launch:d3809f2a 1:docker-compose.yml:fd48857a 1:acls:e3b0c442'
@@ -1866,7 +1863,6 @@ is_own_key() {
 COMMAND_NEEDS='
 launch     own,found         pasted,similar  no   no   checked  added  yes
 roll       own,found         pasted,similar  no   no   checked  added  yes
-prepare    own,found,pasted  similar,unused  no   no   checked  -      no
 relocate   own,found         pasted,similar  no   no   checked  -      yes
 replace    own,found         pasted,similar  no   no   checked  -      yes
 restore    own,found         -               no   yes  -        -      yes
@@ -2628,11 +2624,8 @@ advise_on_clients() { if [ "$ADMISSION_ADVICE" ]; then log "$ADMISSION_ADVICE Th
 plan_launch_checks() {
   check_id_unused
   check_stage_prepared
-  # Unless nodes claim their volumes, only a new instance creates one.
-  if [[ $name = launch || ($CLAIMS && $(brokers_without_volume)) ]] || is_new_cluster; then
-    plan_beside_untagged
-    plan_lost_volumes
-  fi
+  plan_beside_untagged
+  plan_lost_volumes
   has_volumes_or_instances || skip_stage
   check_public_addresses "$BROKERS"
   # Untagged instances would count twice against the quota.
@@ -2680,11 +2673,7 @@ plan_lost_volumes() {
   if [ "$(stray_volumes)" ]; then log "These volumes have the cluster's tag, but belong to no broker: $(stray_volumes | xargs)"; fi
   if (($(nodes broker "broker=$lost" "broker=$VOTERS" | wc -l) * 2 < $(wc -w <<< "$VOTERS"))); then
     plan_blank_volumes "$lost"
-    if [[ $name = launch || $INSTANCES ]]; then
-      held=$lost
-    elif is_launched; then
-      fail "no other broker is running that could take over. Start the others first, or run $self launch. Then pass --blank-volumes."
-    fi
+    held=$lost
     return
   fi
   [ -z "$DYNAMIC_QUORUM" ] || fail "no data volume found for broker ${lost// /, }, so the controller quorum is lost and cannot be" \
@@ -2703,13 +2692,15 @@ plan_lost_volumes() {
 newest_snapshots() { load_snapshots && snapshots started,broker,id | sort -r | awk '!seen[$2]++ {print $3}' | xargs; }
 
 save_remaining_volumes() {
-  local time broker volume snapshot
+  local time broker volume snapshot started=''
   if [ -z "$remaining_volumes" ]; then return; fi
   time=$(now)
   while read -r broker volume; do
     snapshot=$(snapshot_volume "$broker" "$volume" "$time")
     log "Broker $broker: saving its data volume as snapshot $snapshot"
+    started="$started $snapshot"
   done <<< "$remaining_volumes"
+  wait_for_snapshots "$started" "no broker got a blank volume"
 }
 
 plan_blank_volumes() {
@@ -2717,7 +2708,7 @@ plan_blank_volumes() {
     "blank volume the broker replicates from the others. Records with no other replica are lost, unless $self restore lists a backup."
   plan_step "Give broker ${1// /, } a blank volume. Partitions whose last in-sync replica was on the lost volume get an unclean election."
   if keeps_unclean_elections; then
-    plan_step "Kafka 2.3 then keeps unclean elections on, so restart the other brokers, one at a time. prepare and --no-wait leave that to roll."
+    plan_step "Kafka 2.3 then keeps unclean elections on, so restart the other brokers, one at a time. --no-wait leaves that to roll."
   fi
   plan_question "Give broker ${1// /, } a blank volume?" --blank-volumes
 }
@@ -2923,7 +2914,7 @@ check_hosted_zone() {
       echo "warning: $host already resolves to $address. If another cluster uses that name, change nodes.host."
     elif is_reserved_by_other "$host"; then
       # Where the plan reserves the host names, it asks about this one.
-      { [[ $name = prepare || $NEEDS_OWN_GROUP ]] && may_be_own_reservation; } || echo "error: $(describe_reservation "$host")"
+      { [ "$NEEDS_OWN_GROUP" ] && may_be_own_reservation; } || echo "error: $(describe_reservation "$host")"
     fi
   done
 }
@@ -3035,7 +3026,6 @@ check_public_addresses() {
 
 # ==> vpc.sh <==
 # Looks up the VPC, its subnets and its CIDR blocks.
-PROFILE_VPC=$VPC
 
 # Sets VPC if the profile does not decide it. The cluster keeps to its recorded VPC, unless all its instances can work in another.
 choose_vpc() {
@@ -3441,6 +3431,24 @@ make_launch_resources() {
   if [[ $INSTANCE_PROFILE && -z $INSTANCES ]]; then print_required_access >&2; fi
 }
 
+# The script changes neither a role nor a security group of the user's own.
+print_required_access() {
+  local source ports policy
+  if [ "$SECURITY_GROUPS" ]; then
+    echo "Your security groups ($SECURITY_GROUPS) must allow these inbound TCP ports:"
+    grep . <<< "$INGRESS" | while read -r source ports; do
+      source=${source/vpc/the VPC}
+      source=${source/admitted/your applications}
+      echo "  ${ports// /, } from ${source/nodes/the nodes}"
+    done
+  fi
+  for policy in ${INSTANCE_PROFILE:+iam/policy*.json iam/session.json}; do
+    if [ ! -e "$policy" ]; then continue; fi
+    echo "Add ${self%/*}/$policy to the role of your instance profile $INSTANCE_PROFILE, with $ACCOUNT in place of any" \
+      "ACCOUNT${PRIVATE_ZONE:+, and $dns_zone in place of ZONE}."
+  done
+}
+
 # Plans what a launch template and its user-data refer to.
 plan_prerequisites() {
   plan_hosted_zone
@@ -3609,7 +3617,7 @@ needs_ssh() {
   local running
   running=$(instances id state=running | xargs)
   # An instance that has just started is not online in Systems Manager yet.
-  if [[ $has_session_role && (-z $running || $name = prepare) ]]; then return 1; fi
+  if [[ $has_session_role && -z $running ]]; then return 1; fi
   if [ -z "$running" ]; then return; fi
   ! has_agent $running && { [ "${USE_SSH-}" ] || ! grep -qs AccessDenied "$scratch/${running%% *}.denied"; }
 }
@@ -3728,15 +3736,13 @@ try_security_group_deletion() {
 
 # ==> roles.sh <==
 # Creates and deletes IAM roles.
-# The policy files whose roles the plan creates or updates.
-role_policies=''
-# Whether SESSION_ROLE exists or is planned. It lets the user log in to nodes that need no permissions. Only `prepare` creates it, because
+# Whether SESSION_ROLE exists. It lets the user log in to nodes that need no permissions. Only `prepare` creates it, because
 # the operator's policy of such a cluster allows no new role.
 has_session_role=''
 
 plan_session_role() {
   local existing
-  if [[ -z $SESSION_ROLE || ($name != prepare && $name != launch) ]]; then return; fi
+  if [[ -z $SESSION_ROLE || $name != launch ]]; then return; fi
   existing=$(session_role_region)
   # IAM may not show a role yet that `prepare` has just created.
   if [ -z "$existing" ] && has_only_prepared_here; then
@@ -3745,16 +3751,9 @@ plan_session_role() {
   fi
   if [ "$existing" = "$REGION" ]; then
     has_session_role=yes
-  elif [ "$INSTANCES" ]; then
-    return
-  elif [ "$name" = prepare ]; then
-    as_administrator NoSuchEntity aws iam get-role --role-name "$SESSION_ROLE"
-    role_policies=iam/session.json has_session_role=yes
-  else
+  elif [ -z "$INSTANCES" ]; then
     plan_step "The nodes get no IAM role, so this machine must reach them over SSH. To use Systems Manager instead, first run $self prepare."
   fi
-  # Without an ID, a role that exists may be that of another cluster of this name.
-  if [[ $name = prepare && $role_policies$CLUSTER_ID ]]; then remember "role $SESSION_ROLE"; fi
 }
 
 session_role_region() { if has_instance_profile "$SESSION_ROLE"; then region_of "$SESSION_ROLE"; fi; }
@@ -3778,12 +3777,11 @@ as_administrator() {
 # Sets `partition` and `has_new_role`.
 plan_roles() {
   local policy role deployed
-  role_policies=$ROLE_POLICIES
   plan_session_role
-  if [ -z "$role_policies" ]; then return; fi
+  if [ -z "$ROLE_POLICIES" ]; then return; fi
   partition=$(aws sts get-caller-identity --query Arn | cut -d : -f 2)
   [ "$partition" ] || fail "AWS did not report the ARN of your credentials. Run this command again."
-  for policy in $role_policies; do
+  for policy in $ROLE_POLICIES; do
     role=$(role_of "$policy")
     if has_role "$role"; then
       deployed=$(boot_policy "$role")
@@ -3830,10 +3828,10 @@ make_role() {
 # Creates an IAM role and instance profile for each policy file.
 make_roles() {
   local policy role arn
-  if [ -z "$role_policies" ]; then return; fi
-  for policy in $role_policies; do
+  if [ -z "$ROLE_POLICIES" ]; then return; fi
+  for policy in $ROLE_POLICIES; do
     role=$(role_of "$policy")
-    [ "$role" = "$SESSION_ROLE" ] || record_resource role "$role"
+    record_resource role "$role"
     make_role "$role" file://iam/trust.json
     aws iam put-role-policy --role-name "$role" --policy-name boot --policy-document "$(print_policy "$policy")"
     for arn in $POLICIES; do aws iam attach-role-policy --role-name "$role" --policy-arn "$arn"; done
@@ -3848,7 +3846,7 @@ print_policy() {
   sed "s/:\*:ACCOUNT:/:$REGION:ACCOUNT:/; s/:ACCOUNT:/:$ACCOUNT:/; s/arn:aws:/arn:$partition:/; s,hostedzone/ZONE\",hostedzone/${dns_zone:-ZONE}\"," "$1"
 }
 boot_policy() { or_empty NoSuchEntity aws iam get-role-policy --role-name "$1" --policy-name boot --query PolicyDocument --output json; }
-role_of() { if [ "$1" = iam/session.json ]; then echo "$SESSION_ROLE"; else basename "kafka-$CLUSTER${1#iam/policy}" .json; fi; }
+role_of() { basename "kafka-$CLUSTER${1#iam/policy}" .json; }
 
 # region_of ROLE: prints the region of the cluster that owns the role, `unrelated`, or nothing if there is no such role. Older roles have
 # the region only in their policy, or nowhere.
@@ -3936,8 +3934,8 @@ make_volumes() {
   local broker
   load_volumes
   for broker in $(nodes broker "broker=$(volumes broker)"); do modify_volume "$broker" "$(volumes id "broker=$broker" | first)"; done
-  # Skip brokers whose start is delayed or that have an instance: they are not new, so a missing volume means lost data.
-  create_volumes "$(nodes broker "broker!=$held $(instances broker)")"
+  # A broker with an instance is not new, so it gets a blank volume only as planned. The held brokers get theirs later.
+  create_volumes "$(nodes broker "broker!=$held $(instances broker "broker!=$blank_brokers")")"
 }
 
 # create_volumes BROKERS: creates a blank volume for each listed broker that has no volume.
@@ -4181,7 +4179,7 @@ plan_hosted_zone() {
 
 needs_hosted_zone() {
   # The nodes' policy needs the ID of the cluster's own zone at every deployment.
-  if [[ $PRIVATE_ZONE || ($name = prepare && $HOSTED_ZONE$WRITES_DNS) ]]; then return; fi
+  if [ "$PRIVATE_ZONE" ]; then return; fi
   if [ "$HOSTED_ZONE" ]; then creates_pasted_group; else [ "$WRITES_DNS" ] && creates_private_zone; fi
 }
 
@@ -4592,18 +4590,24 @@ with_security_groups() {
 # Without a permissions boundary, all clusters of the account share BACKUP_ROLE.
 # The policy that the plan has found. AWS may omit a new policy from a later listing.
 planned_policy=''
+# The days that a policy keeps its snapshots; null if somebody has given it other rules, which may keep them longer.
+days_query='PolicyDetails.[Schedules][?length(@) == `1`][] | [?RetainRule.IntervalUnit == `"DAYS"` && !CrossRegionCopyRules] | [0].RetainRule.Interval'
 
 plan_backup() {
   local policy deployed wanted=$'State: ENABLED\nDays: '$BACKUP_DAYS
   local -x AWS_MAX_ATTEMPTS=2
   if [ -z "$BACKUP_TAG" ]; then plan_backup_removal; return; fi
   if policy=$(find_backup_policy 2> /dev/null | grep .) && deployed=$(aws dlm get-lifecycle-policy --policy-id "$policy" --output json \
-    --query 'Policy.{State: State, Days: PolicyDetails.Schedules[0].RetainRule.Interval}' 2> /dev/null); then
+    --query "Policy.{State: State, Days: $days_query}" 2> /dev/null); then
     planned_policy=$policy
     if [ "$BOUNDARY$(list_changes "$deployed" "$wanted")" ]; then
       plan_change "Set the backup policy $policy to the profile's schedule" "$deployed" "$wanted"
     fi
     plan_backup_days "$(sed -n 's/.*"Days": \([0-9][0-9]*\).*/\1/p' <<< "$deployed")"
+    if [[ $deployed = *'"Days": null'* ]]; then
+      plan_risk "DELETE backups after $BACKUP_DAYS days instead of following the policy's edited rules."
+      plan_deletion_question
+    fi
     plan_dependent_backups "Its backups follow the same schedule."
   else
     plan_step "Create or update the backup policy in Data Lifecycle Manager, and the role $BACKUP_ROLE if it is missing."
@@ -4663,7 +4667,7 @@ update_backup_policy() {
 # check_retention_kept POLICY: the plan could not read this policy, so it has not asked whether backups may expire sooner.
 check_retention_kept() {
   local days
-  days=$(aws dlm get-lifecycle-policy --policy-id "$1" --query 'Policy.PolicyDetails.Schedules[0].RetainRule.Interval') || return
+  days=$(aws dlm get-lifecycle-policy --policy-id "$1" --query "Policy.$days_query") || return
   [ "$days" = "$BACKUP_DAYS" ] || { log "the plan could not read $1, so its retention was not changed. Try again." && return 1; }
 }
 
@@ -4688,427 +4692,6 @@ remove_backup() {
   if is_planned delete "kafka-$CLUSTER-$REGION"; then ignore_error NoSuchEntity delete_role_policy $BACKUP_ROLE "kafka-$CLUSTER-$REGION"; fi
   for policy in $(planned_ids delete policy-); do delete_backup_policy "$policy" && forget_resources backups || return; done
   if is_planned delete "$BACKUP_ROLE"; then delete_role "$BACKUP_ROLE" "kafka-$CLUSTER-$REGION"; fi
-}
-
-# ==> prepare.sh <==
-# The command `prepare`.
-## prepare [--dry-run] [--blank-volumes]
-##   Create what pasted user-data needs, and print what to select in the EC2 console. It never creates or changes a launch template, Auto
-##   Scaling group or instance. Run it again once the instances exist, to check your settings, and to add DNS records, backups and alarms.
-##   --blank-volumes allows a blank volume for each broker whose data volume is lost.
-##   It finishes its work, and then exits with status 1 if an instance has another broker's user-data, is in a zone or VPC in which it
-##   cannot work, or lacks its tags, its data volume's tags, its security group or a role that its boot needs. Other mistakes are warnings.
-run_prepare() {
-  take_lock
-  load_untagged
-  review_paste
-  warn_of_groups
-  plan_launch_checks
-  plan_preparation
-  review_plan
-  remember_identity
-  save_remaining_volumes
-  make_prerequisites
-  make_volumes
-  make_backup
-  ensure_ca_key
-  if [ "$held" ]; then create_held_volumes; fi
-  load_resources
-  update_backup_tags
-  update_dns
-  verify_preparation
-  make_alarms
-  check_backup_policy
-  print_mistakes
-  [ "$has_errors" ] || print_next_step
-  print_required_access
-  [ -z "$has_errors" ] || fail "the resources of $CLUSTER exist, but its instances cannot work. Fix the errors above, and run $self prepare again."
-}
-
-print_next_step() {
-  local returning='' new
-  # The launch template of these brokers would create a blank volume.
-  if [ -z "$CLAIMS" ]; then returning=$(nodes broker "broker=$(missing_brokers)" "broker=$(launched_brokers) $(all_volumes broker)" | xargs); fi
-  new=$(nodes broker "broker=$(missing_brokers)" "broker!=$returning" | xargs)
-  if [ "$new" ]; then print_console_choices "$new"; fi
-  if [ "$returning" ]; then
-    echo "Do not launch broker ${returning// /, } in the EC2 console: it has run before, and its launch template creates a blank data volume."
-    volumes broker,id "broker=$returning" | awk '{print "  Broker " $1 " has the data volume " $2 "."}'
-    echo "Run $self launch instead. It attaches a kept volume, and asks before it replaces a lost one."
-  elif [ "$new" ]; then
-    return
-  elif [ "$has_warnings" ]; then
-    echo "The resources of $CLUSTER exist, but its next instance may fail. Fix the warnings above, and run $self prepare again."
-  else
-    echo "Prepared $CLUSTER. To check its brokers, run: $self status"
-  fi
-}
-
-plan_preparation() {
-  check_volumes
-  if [[ $INSTANCES && -z $CLAIMS ]]; then check_unlisted_volumes "$(instances id state=running | xargs)"; fi
-  check_ca_exists
-  plan_ca
-  plan_ca_key
-  plan_prerequisites
-  plan_volumes
-  plan_backup
-  plan_backup_tags
-  if is_launched; then plan_requirements; fi
-  if [ "$INSTANCES" ]; then plan_dns ''; fi
-  if [ -z "$(missing_brokers)" ]; then plan_alarms; fi
-  # Exit now if a zone has no subnet.
-  choose_subnets "broker=$(missing_brokers)" > /dev/null
-}
-
-verify_preparation() {
-  if [ "$CLAIMS" ]; then verify have_data_volumes; fi
-  verify have_rendered_size
-  if [ -e bundle.sh ]; then verify is_bundle_uploaded; fi
-  if ! is_launched; then return; fi
-  remember "up $(present_brokers)"
-  verify_volume_tags ''
-}
-
-have_data_volumes() {
-  local missing
-  missing=$(brokers_without_volume)
-  [ -z "$missing" ] || unmet "broker ${missing// /, } has no data volume"
-}
-
-# print_console_choices BROKERS
-print_console_choices() {
-  local directory vpc subnets zones profile doubtful target=instance
-  if [ "$CLAIMS" ]; then target='instance or group'; fi
-  vpc=$(find_vpc)
-  echo "Prepared $CLUSTER. In the EC2 console of $REGION, select these. ${self%/*}/README.md has the other settings."
-  echo "  VPC: $vpc"
-  echo "  Security groups: ${SECURITY_GROUPS:-$security_group (kafka-$CLUSTER)}"
-  for directory in $(nodes directory "broker=$1" | uniq); do
-    subnets=$(choose_subnets "directory=$directory")
-    zones=$(nodes zone "directory=$directory" zone!=- | awk '!seen[$0]++' | xargs)
-    profile=$(rendered_profile "$directory")
-    echo "  Launch template $CLUSTER-$directory"
-    echo "    User data: ${self%/*}/$directory/$USER_DATA_FILE"
-    echo "    Instance profile: ${profile:-${SESSION_ROLE:-none}}"
-    echo "    Subnets, for its $target: ${subnets//,/, }"
-    if [ "$zones" ]; then echo "    Their Availability Zones: ${zones// /, }"; fi
-  done
-  doubtful=$(nodes broker "broker=$1" "broker=$(doubtful_brokers)" | xargs)
-  if [[ $doubtful && -z $CLAIMS ]]; then
-    echo "Warning: broker ${doubtful// /, } may have run before, and its launch template creates a blank data volume. If it has, see docs/recover.md instead."
-  fi
-  if [[ $USER_DATA_FILE = *base64 ]]; then echo "Select $CHECKBOX."; fi
-  if [ "$(instances id broker=None)" ]; then echo "Some instances have not attached a data volume yet, which takes a few minutes."; fi
-  echo "Once all instances run, run $self prepare again.${WRITES_DNS:+ The brokers wait for the DNS records that it then writes.}"
-}
-
-# The script changes neither a role nor a security group of the user's own.
-print_required_access() {
-  local source ports policy
-  if [ "$SECURITY_GROUPS" ]; then
-    echo "Your security groups ($SECURITY_GROUPS) must allow these inbound TCP ports:"
-    grep . <<< "$INGRESS" | while read -r source ports; do
-      source=${source/vpc/the VPC}
-      source=${source/admitted/your applications}
-      echo "  ${ports// /, } from ${source/nodes/the nodes}"
-    done
-  fi
-  for policy in ${INSTANCE_PROFILE:+iam/policy*.json iam/session.json}; do
-    if [ ! -e "$policy" ]; then continue; fi
-    echo "Add ${self%/*}/$policy to the role of your instance profile $INSTANCE_PROFILE, with $ACCOUNT in place of any" \
-      "ACCOUNT${PRIVATE_ZONE:+, and $dns_zone in place of ZONE}."
-  done
-}
-
-# The instance of a broker that does not claim its volume belongs in no Auto Scaling group.
-warn_of_groups() {
-  local broker group
-  if [ "$CLAIMS" ]; then return; fi
-  instances broker,group group!=None broker!=None | while read -r broker group; do
-    log "Warning: broker $broker is in the Auto Scaling group $group, and a replacement would not get its data volume." \
-      "See \"Single instances in a group\" in docs/paste.md."
-  done
-}
-
-# ==> paste.sh <==
-# Checks what was entered in the EC2 console.
-# An error is an instance that cannot work. A launch template or group that differs is a warning, because the manual runs `prepare` during changes.
-has_errors='' has_warnings=''
-report_error() { echo "Error: $*" >> "$scratch/mistakes" && has_errors=yes; }
-report_warning() { echo "Warning: $*" >> "$scratch/mistakes" && has_warnings=yes; }
-report_repair() { echo "  - $*" >> "$scratch/mistakes"; }
-
-print_mistakes() {
-  if [ ! -e "$scratch/mistakes" ]; then return; fi
-  sed "s/$NEW_SECURITY_GROUP/${security_group:-&}/" "$scratch/mistakes" >&2
-  rm "$scratch/mistakes"
-}
-
-# This runs before the plan, because a mistake can stop that. The findings are printed last in any case.
-review_paste() {
-  local cluster_vpc directory group broker instance disk
-  exit_hooks+=' print_mistakes'
-  cluster_vpc=$(find_vpc)
-  check_network
-  for directory in $(nodes directory | uniq); do review_template "$directory"; done
-  for group in $({ instances group && untagged group && documented_names; } | sort -u | grep -vx None); do review_group "$group"; done
-  while read -r broker instance disk; do
-    report_error "$instance lacks the cluster's tags, by which this script and the nodes' policy find it. Add the tags as an administrator:" \
-      "$(tagging_command "$broker" "$instance" "$disk")"
-  done < <(untagged broker,id,disk && { has_shared_template || instances broker,id,disk broker=None; })
-  for instance in $(instances id "broker=$BROKERS None"); do review_instance "$instance" "$(instances broker "id=$instance")"; done
-}
-
-# review_template DIRECTORY: checks the version that the next instance would get.
-review_template() {
-  local broker brokers group template latest had_warnings=$has_warnings
-  broker=$(nodes broker "directory=$1" | first)
-  # An instance of a shared launch template has no broker until it has attached a volume.
-  brokers=$broker
-  if [ "$IDENTITY" = volume ]; then brokers="$BROKERS None"; fi
-  group=$({ instances group "broker=$brokers" group!=None && untagged group "broker=$brokers" group!=None && echo "$CLUSTER-$1"; } | first)
-  template=$(or_skip 'Auto Scaling groups' group_template "$group")
-  has_warnings=''
-  review_template_version "$1" "$broker" "${template:-$CLUSTER-$1 \$Latest}"
-  if [[ $template && $template != *Latest ]]; then
-    latest=$(describe_template "${template%[[:space:]]*}" '$Latest' '[VersionNumber]')
-    if [[ $has_warnings || $(describe_template $template '[VersionNumber]') != "$latest" ]]; then
-      report_warning "the Auto Scaling group $group uses version ${template#*[[:space:]]} of its launch template, so a new version has no effect." \
-        "Edit the group, and select the version Latest."
-    fi
-  fi
-  has_warnings=${has_warnings:-$had_warnings}
-}
-
-# review_template_version DIRECTORY BROKER TEMPLATE_AND_VERSION
-review_template_version() {
-  local broker=$2 template=$3 row type profile groups tag id_tag broker_tag hop_limit tokens data place wanted
-  local tags="TagSpecifications[?ResourceType=='instance'].Tags[] | [?Key=="
-  row=$(describe_template $template "[LaunchTemplateName, LaunchTemplateData.[InstanceType, IamInstanceProfile.Name || IamInstanceProfile.Arn,
-    join(',', SecurityGroupIds || NetworkInterfaces[0].Groups || ['None']), $tags'kafka-cluster'] | [0].Value, $tags'kafka-cluster-id'] | [0].Value,
-    $tags'kafka-broker-id'] | [0].Value, MetadataOptions.HttpPutResponseHopLimit, MetadataOptions.HttpTokens, UserData]]" | tr '\n' '\t')
-  if [ -z "$row" ]; then return; fi
-  IFS=$'\t' read -r template type profile groups tag id_tag broker_tag hop_limit tokens data <<< "$row"
-  place="in a new version of the launch template $template,"
-  [ "$(decode_user_data <<< "$data" | tr -d '\r')" = "$(< "$1/user-data.yaml")" ] ||
-    report_warning "$place paste ${self%/*}/$1/$USER_DATA_FILE. It has other user-data."
-  if is_unreadable "$data"; then report_warning "$place paste ${self%/*}/$1/$USER_DATA_FILE again, and select $CHECKBOX. $UNREADABLE"; fi
-  [ "$type" = "$(node "$broker" type)" ] || report_warning "$place select the instance type $(node "$broker" type), for which the heaps are sized."
-  if has_shared_template; then broker_tag=$broker; fi
-  [[ $tag = "$CLUSTER" && $id_tag = "${CLUSTER_ID:-None}" && $broker_tag = "$broker" ]] ||
-    report_warning "$place add the tags of instances as in ${self%/*}/README.md, by which this script finds them."
-  wanted=$(rendered_profile "$1")
-  [[ -z $wanted || ${profile##*/} = "$wanted" ]] || report_warning "$place select $wanted as the instance profile."
-  # Without a value, Amazon Linux 2023 gets 2 (EC2 API reference, RegisterImage: ImdsSupport).
-  ((${hop_limit/None/2} <= $(rendered_hop_limit))) || report_warning "$place set the metadata response hop limit to $(rendered_hop_limit). $HOP_LIMIT_RISK"
-  # Without a value, the account's default and then the AMI decide (Amazon EC2 user guide, "Order of precedence for instance metadata options").
-  [ "$tokens" = required ] || report_warning "$place select the metadata version \"V2 only (token required)\". $TOKEN_RISK"
-  # A single instance can get its security group at launch.
-  if [[ $NEEDS_OWN_GROUP$(instances id group!=None) && $(missing_security_groups "$groups") ]]; then
-    report_warning "$place select $(missing_security_groups "$groups") as a security group."
-  fi
-}
-
-CHECKBOX='"User data has already been base64 encoded"'
-UNREADABLE='Without that, the user-data is encoded twice, and cloud-init ignores it.'
-
-# is_unreadable ENCODED_USER_DATA: where cloud-init removes a second encoding, it gives up at a line break (maybe_b64decode in its util.py).
-is_unreadable() {
-  is_encoded_twice "$1" && [[ -z $DECODES_USER_DATA || $(base64 --decode <<< "$1" | wc -l) -gt 0 ]]
-}
-
-ROLE_RISK="every container can use the instance role${AUTHORITY_PARAMETER:+, and read the key of the CA}"
-HOP_LIMIT_RISK="With a higher one, $ROLE_RISK."
-# The hop limit applies only to the request for a token (EC2 API reference, InstanceMetadataOptionsRequest).
-TOKEN_RISK="If tokens are optional, $ROLE_RISK, whatever the hop limit."
-
-# missing_security_groups GROUPS
-missing_security_groups() { tr , '\n' <<< "${SECURITY_GROUPS:-${security_group:-kafka-$CLUSTER}}" | select_rows id all "id!=${1//,/ }" | xargs; }
-
-review_group() {
-  local row minimum maximum checks least most subnets distribution suspended brokers=$BROKERS size=1 wanted place="in the Auto Scaling group $1,"
-  row=$(or_skip 'Auto Scaling groups' describe_group "$1" "[MinSize, MaxSize, HealthCheckType, InstanceMaintenancePolicy.MinHealthyPercentage,
-    InstanceMaintenancePolicy.MaxHealthyPercentage, VPCZoneIdentifier || 'None', AvailabilityZoneDistribution.CapacityDistributionStrategy,
-    to_string(SuspendedProcesses)]")
-  if [ -z "$row" ]; then return; fi
-  IFS=$'\t' read -r minimum maximum checks least most subnets distribution suspended <<< "$row"
-  if [ "$IDENTITY" = volume ]; then size=$(nodes broker | grep -c .); else brokers="$(instances broker "group=$1") ${1#"$CLUSTER"-broker-}"; fi
-  [ "$minimum $maximum" = "$size $size" ] || report_warning "$place the capacity is $minimum to $maximum. Set the minimum, desired and maximum capacity to $size."
-  [[ ! $checks =~ ELB|LATTICE ]] || report_warning "$place use only EC2 health checks. A load balancer's check can terminate a broker that is starting."
-  [[ $suspended = *AZRebalance* ]] || report_warning "$place suspend the process AZRebalance, which can terminate a healthy broker."
-  wanted=$(((size - 1) * 100 / size))
-  [ "$least $most" = "$wanted 100" ] || report_warning "$place set the instance maintenance policy \"Terminate and launch\", with $wanted% to 100%" \
-    "healthy. A replacement must wait for its volume, one at a time. An AWS CLI from before 2024 cannot read this setting."
-  if [[ $distribution != balanced-only && $distribution != None && $subnets = *,* ]] && has_shared_template; then
-    report_warning "$place set the Availability Zone distribution \"Balanced only\". Otherwise a replacement can start in a zone without a free volume."
-  fi
-  review_subnets "$place" "$subnets" "$(nodes broker "broker=$brokers")"
-}
-
-# review_subnets PLACE SUBNETS BROKERS: a volume can be attached only in its own zone.
-review_subnets() {
-  local zones usable surplus lacking
-  zones=$(nodes zone "broker=$3" zone!=-)
-  if [[ -z $zones || $2 = None ]]; then return; fi
-  usable=$(list_subnets "$cluster_vpc" id,zone "id=${2//,/ }" "zone=$zones")
-  surplus=$(tr , '\n' <<< "$2" | select_rows id all "id!=$usable" | xargs)
-  lacking=$(nodes zone "broker=$3" "zone!=$usable" | sort -u | xargs)
-  if [ "$surplus" ]; then report_warning "$1 remove the subnet $surplus. It is outside $cluster_vpc or the brokers' zones, so an instance there cannot work."; fi
-  if [ "$lacking" ]; then report_warning "$1 add a subnet in $lacking, such as $(choose_subnets "zone=$lacking")."; fi
-}
-
-# review_instance INSTANCE BROKER: BROKER is None until an instance of a shared launch template has attached a volume.
-review_instance() {
-  local encoded data vpc zone expected
-  encoded=$(or_skip user-data print_marked_user_data "$1")
-  # The last line tells empty user-data from a denied request.
-  data=${encoded:+$(first <<< "$encoded" | decode_user_data && echo '#')}
-  if is_unreadable "$(first <<< "$encoded")"; then
-    report_error "$1 was launched without $CHECKBOX. $UNREADABLE"
-    report_replacement "$1" "$2" keep
-  else
-    review_user_data "$1" "$2" "$data"
-  fi
-  review_role "$1" "$2" "$data"
-  review_volume_tags "$1" "$2"
-  read -r vpc zone <<< "$(instances vpc,zone "id=$1")"
-  expected=$(node "$2" zone)
-  if [[ $vpc != "$cluster_vpc" && $vpc != None ]] && ! resolves_host_names "$vpc"; then
-    report_error "$1 is in $vpc, but the cluster's hosted zone is in $cluster_vpc. To move the whole cluster, set network.vpc and render. Otherwise:"
-    report_replacement "$1" "$2" keep
-    return
-  fi
-  if lacks_volume_in_zone "$1" "$2"; then
-    report_error "$1 is in $zone, where no data volume is free for it."
-    report_replacement "$1" "$2" keep
-  elif [ "${expected:-$zone}" != "$zone" ]; then
-    report_warning "$1 of broker $2 is in $zone, not in $expected, so one zone may hold several replicas. To move it:"
-    report_replacement "$1" "$2" blank
-  fi
-  review_security_groups "$1"
-}
-
-lacks_volume_in_zone() {
-  if [ "$2" = None ]; then
-    [[ $(missing_brokers) && $(stray_instances) = *"$1"* ]]
-  else
-    [[ $CLAIMS && $(instances id "id=$1" disk=None "zone!=$(data_zone "$2")") ]]
-  fi
-}
-
-# review_role INSTANCE BROKER USER_DATA: no repair needs a new instance, because the node retries its steps.
-review_role() {
-  local row profile hop_limit tokens wanted report=report_warning
-  row=$(aws ec2 describe-instances --filters "Name=instance-id,Values=$1" Name=instance-state-name,Values=running \
-    --query 'Reservations[].Instances[].[IamInstanceProfile.Arn, MetadataOptions.HttpPutResponseHopLimit, MetadataOptions.HttpTokens]')
-  if [ -z "$row" ]; then return; fi
-  read -r profile hop_limit tokens <<< "$row"
-  [ "$tokens" != optional ] || report_warning "$1 does not require metadata tokens (IMDSv2). $TOKEN_RISK Run:" \
-    "aws ec2 modify-instance-metadata-options --region $REGION --instance-id $1 --http-tokens required --http-endpoint enabled"
-  ((${hop_limit/None/1} <= $(rendered_hop_limit))) || report_warning "$1 has a metadata hop limit above $(rendered_hop_limit). $HOP_LIMIT_RISK Run:" \
-    "aws ec2 modify-instance-metadata-options --region $REGION --instance-id $1 --http-put-response-hop-limit $(rendered_hop_limit)"
-  wanted=$(rendered_profile "$(node "${2/None/${BROKERS%% *}}" directory)")
-  if [[ -z $wanted || ${profile##*/} = "$wanted" ]]; then return; fi
-  if [ "$profile" != None ]; then
-    report_warning "$1 has the instance profile ${profile##*/}. Unless its role has the policy in iam/, select $wanted under Actions, Security, Modify IAM role."
-    return
-  fi
-  if needs_role_to_boot <<< "$3"; then report=report_error; fi
-  $report "$1 has no IAM role. As an administrator, run:" \
-    "aws ec2 associate-iam-instance-profile --region $REGION --instance-id $1 --iam-instance-profile Name=$wanted"
-}
-
-# Reads the instance's own user-data, which may be from before the profile needed a role.
-needs_role_to_boot() {
-  tr -d '\r' | decode_files |
-    grep -E "^ *(STEPS='packages (bundle|.*(claim|route53)) |AUTHORITY_PARAMETER='|(image: |COMPOSE_IMAGE=).*[.]dkr[.-]ecr)" > /dev/null
-}
-
-# review_user_data INSTANCE BROKER USER_DATA
-review_user_data() {
-  local data=$3 actual broker=${2/None/${BROKERS%% *}} others
-  if [ -z "$data" ]; then return; fi
-  actual=$(user_data_broker <<< "$data")
-  others=$(instances id "broker=$2" broker!=None "id!=$1" | xargs)
-  if ! grep -aq '^# kafka-cloud-init: ' <<< "$data"; then
-    report_warning "$1 does not have the rendered user-data. If its broker does not start:"
-    report_replacement "$1" "$2" keep
-  elif ! is_own_user_data <<< "$data"; then
-    report_error "$1 has the user-data of another cluster."
-    report_replacement "$1" "$2" blank
-  elif [[ $actual && $2 != None && $actual != "$2" && $others ]]; then
-    report_error "$1 has the user-data of broker $actual, but the tag of broker $2. Run: $(tagging_command "$actual" "$1" "$(instances disk "id=$1")")"
-  elif [[ $actual && $2 != None && $actual != "$2" ]]; then
-    report_error "$1 should be broker $2, but has the user-data of broker $actual, and runs as that broker. A new template version does not change it."
-    report_replacement "$1" "$2" blank
-  elif [[ $others && $(instances launched,id "broker=$2" | sort | first) != *"$1" ]]; then
-    report_error "$1 has the user-data and the tag of broker $2, and $others has that tag too. If $1 is the surplus instance:"
-    report_termination "$1" blank
-    report_repair "Launch each missing broker from its own launch template."
-  elif [[ $data = *', launch '* ]] && ! is_user_data_current "$broker" "$(instances type "id=$1")" <<< "$data"; then
-    report_warning "$1 has the user-data of an earlier render. To replace it and keep its data, run: $self roll"
-  fi
-}
-
-print_marked_user_data() { encoded_user_data "$1" && echo '#'; }
-
-# A launch template tags the volume that it creates only if its tags also apply to volumes.
-review_volume_tags() {
-  local disk
-  disk=$(instances disk "id=$1" "disk!=None $(all_volumes id)")
-  if [[ -z $disk || $CLAIMS ]]; then return; fi
-  # check_unlisted_volumes reports a volume that is deleted with its instance.
-  disk=$(aws ec2 describe-volumes --filters "Name=volume-id,Values=$disk" --query 'Volumes[?!(Attachments[0].DeleteOnTermination)].[VolumeId]')
-  if [ "$disk" ]; then report_error "the data volume $disk lacks its tags, so it would be neither backed up nor reused. Run: $(tagging_command "$2" "$1" "$disk")"; fi
-}
-
-# A security group of the user's own can do the same job, so that is only a warning.
-review_security_groups() {
-  local groups missing own port=${BOOTSTRAP_SERVERS##*:} report=report_error
-  local admits="IpPermissions[?IpProtocol == '-1' || (FromPort <= \`$port\` && ToPort >= \`$port\`)]"
-  groups=$(instances security_groups "id=$1" security_groups!=None)
-  missing=$(missing_security_groups "$groups")
-  if [ -z "$missing" ]; then return; fi
-  # A VPC's default group starts with a rule that admits only its members (Amazon VPC user guide, "Default security groups").
-  own=${groups:+$(aws ec2 describe-security-groups --group-ids ${groups//,/ } \
-    --query "SecurityGroups[?$admits.IpRanges[] || (GroupName != 'default' ${RULES:+&& $admits})].[GroupId]")}
-  if [ "$own" ]; then report=report_warning; fi
-  $report "$1 lacks the security group $missing. Run:" \
-    "aws ec2 modify-instance-attribute --region $REGION --instance-id $1 --groups" ${groups//,/ } "${missing/#kafka-*/$NEW_SECURITY_GROUP}"
-}
-
-# report_replacement INSTANCE BROKER VOLUME: VOLUME is `keep`, or `blank` if the broker cannot use the volume that this instance has created.
-report_replacement() {
-  local subnet
-  report_repair "Fix any warning above about its launch template or group."
-  report_termination "$1" "$3"
-  if [ "$(instances id "id=$1" group!=None)" ]; then
-    report_repair "Wait for its Auto Scaling group to launch a new instance."
-  elif [[ $3 = keep || $CLAIMS ]]; then
-    report_repair "Launch a new instance with the same data volume: $self launch"
-  else
-    subnet=$(choose_subnets "broker=$2")
-    report_repair "Launch a new instance in $subnet, from the latest version of $CLUSTER-$(node "$2" directory). It creates a blank volume."
-  fi
-}
-
-# report_termination INSTANCE VOLUME
-report_termination() {
-  local disk
-  disk=$(instances disk "id=$1" disk!=None)
-  report_repair "If clients use the cluster, make sure that all other brokers are in sync. Terminate the instance:" \
-    "aws ec2 terminate-instances --region $REGION --instance-ids $1"
-  if [[ $2 = keep || $CLAIMS || -z $disk ]]; then return; fi
-  report_repair "Set its data volume aside, and delete it once you know that no records are missing:" \
-    "aws ec2 delete-tags --region $REGION --resources $disk --tags Key=kafka-broker-id Key=kafka-backup"
-}
-
-# Prints the instances that have no data volume, and are in a zone where no broker lacks an instance.
-stray_instances() {
-  local broker zones=''
-  for broker in $(missing_brokers); do zones="$zones $(data_zone "$broker")"; done
-  instances id broker=None disk=None "zone!=$zones"
 }
 
 # ==> backup-tags.sh <==
@@ -5138,9 +4721,7 @@ plan_backup_tags() {
 
 # Reports the error that make_backup has postponed. A command calls this before it reports success.
 check_backup_policy() {
-  local command=launch
-  if [ "$name" = prepare ]; then command=prepare; fi
-  [ -z "$backup_error" ] || fail "the backup policy could not be set up, but all else is done. Fix this error, then run $self $command: $backup_error"
+  [ -z "$backup_error" ] || fail "the backup policy could not be set up, but all else is done. Fix this error, then run $self launch: $backup_error"
 }
 
 update_backup_tags() {
@@ -5206,13 +4787,6 @@ remove_bundles() {
   for parameter in ${BUNDLE_PATH:+$(planned_ids delete "$BUNDLE_PATH/")}; do ignore_error ParameterNotFound delete_parameter "$parameter"; done
 }
 
-is_bundle_uploaded() {
-  local names
-  names=$(list_bundles) || exit
-  (($(grep -cF "$(bundle_name)-" <<< "$names") >= $(bundle_parts | grep -c .))) ||
-    unmet "Parameter Store does not list all parts of $(bundle_name)"
-}
-
 # ==> zones.sh <==
 # Finds and creates the hosted zone of the host names.
 # The zone and the brokers' VPC, once they are known, and what the plan does to the zone: `create`, `associate` or nothing.
@@ -5271,7 +4845,7 @@ resolves_host_names() {
 # Whether the plan creates a missing zone. Running brokers without one use other DNS records, which it would hide.
 creates_private_zone() {
   if [ "$PRIVATE_ZONE" ]; then return; fi
-  [[ $DOMAIN && -z $SHARED_DOMAIN$INSTANCES$UNTAGGED ]] && [[ $name = prepare || $(recorded zone) ]]
+  [[ $DOMAIN && -z $SHARED_DOMAIN$INSTANCES$UNTAGGED && $(recorded zone) ]]
 }
 
 # Route 53 rejects a second private zone of that name in the VPC (ConflictingDomainExists).
@@ -5358,7 +4932,7 @@ plan_dns() {
     host=$(node "$broker" host)
     old=${dns_zone:+$(dns_record "$host")}
     new=$(instances address "broker=$broker" "broker!=$1" | first)
-    if [[ ($new && $new = "$old") || (-z $new && $name = prepare) ]]; then continue; fi
+    if [[ $new && $new = "$old" ]]; then continue; fi
     plan_action overwrite "$host" "Set the DNS record $host: ${old:-none} → ${new:-the address of the new instance}."
     plan_takeover "$broker" "$old"
   done
@@ -7795,6 +7369,15 @@ start_stage_snapshot() {
   [ "$snapshot" ] || unmet "EBS accepts no further snapshot of $2 yet" || return
   echo "$snapshot"
 }
+
+# ==> prepare-help.sh <==
+# The help of `prepare`, which kafka-cloud-init runs.
+## prepare [--dry-run] [--blank-volumes]
+##   Create what pasted user-data needs, and print what to select in the EC2 console. It never creates or changes a launch template, Auto
+##   Scaling group or instance. Run it again once the instances exist, to check your settings, and to add DNS records, backups and alarms.
+##   --blank-volumes allows a blank volume for each broker whose data volume is lost.
+##   It finishes its work, and then exits with status 1 if an instance has another broker's user-data, is in a zone or VPC in which it
+##   cannot work, or lacks its tags, its data volume's tags, its security group or a role that its boot needs. Other mistakes are warnings.
 
 # ==> connect-help.sh <==
 # The help of `connect`, which kafka-cloud-init runs.

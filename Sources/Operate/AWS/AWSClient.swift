@@ -65,6 +65,9 @@ package struct AWSClient: Sendable {
     throw AWSError(message: "\(operation) returned only a part of its list.")
   }
 
+  /// Calls an operation, and returns its reply as the CLI prints it.
+  func text(of arguments: [String]) throws -> String { try run(request(arguments + ["--output", "json"])).outputText }
+
   /// Calls an operation whose reply doesn't matter.
   func perform(_ arguments: [String], input: String = "") throws { try run(request(arguments, input: input)) }
 
@@ -109,7 +112,7 @@ extension JSONDecoder {
   }
 
   /// Reads a key such as `InstanceId` into the property `instanceID`.
-  fileprivate static var forAWS: JSONDecoder {
+  static var forAWS: JSONDecoder {
     let decoder: JSONDecoder = JSONDecoder()
     decoder.keyDecodingStrategy = .custom { path in
       let key: String = path.last?.stringValue ?? ""

@@ -5,16 +5,49 @@ package struct AutoScalingGroup: Decodable, Sendable, Tagged {
     let processName: String
   }
 
+  package struct HealthyRange: Decodable, Sendable {
+    package let minHealthyPercentage: Int?
+    package let maxHealthyPercentage: Int?
+  }
+
+  private struct Distribution: Decodable {
+    let capacityDistributionStrategy: String?
+  }
+
+  private struct MixedInstances: Decodable {
+    struct Template: Decodable {
+      let launchTemplateSpecification: TemplateReference?
+    }
+
+    let launchTemplate: Template?
+  }
+
   /// The processes that replace a failed instance (Auto Scaling user guide, "Considerations for suspending processes").
   static let replacingProcesses: [String] = ["Launch", "Terminate", "HealthCheck", "ReplaceUnhealthy"]
 
   package let tags: Tags?
+  package let minSize: Int
+  package let maxSize: Int
+  /// Several have commas between them.
+  package let healthCheckType: String
+  /// An AWS CLI from before 2024 omits it.
+  package let instanceMaintenancePolicy: HealthyRange?
+  private let availabilityZoneDistribution: Distribution?
+  private let launchTemplate: TemplateReference?
+  private let mixedInstancesPolicy: MixedInstances?
   private let suspendedProcesses: [Suspension]?
   private let status: String?
   private let vpcZoneIdentifier: String?
 
   package var isBeingDeleted: Bool { status?.isEmpty == false }
   package var subnets: [ID<Subnet>] { (vpcZoneIdentifier ?? "").bytewise.split(separator: ",").map { ID(String($0)) } }
+
+  /// How it spreads instances over its zones, such as `balanced-only`.
+  package var zoneDistribution: String? { availabilityZoneDistribution?.capacityDistributionStrategy }
+  package var template: TemplateReference? {
+    launchTemplate ?? mixedInstancesPolicy?.launchTemplate?.launchTemplateSpecification
+  }
+  package var rebalancesZones: Bool { !(suspendedProcesses ?? []).contains { $0.processName == "AZRebalance" } }
 
   package var replacesInstances: Bool {
     Set(Self.replacingProcesses).isDisjoint(with: (suspendedProcesses ?? []).map(\.processName))

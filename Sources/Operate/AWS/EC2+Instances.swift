@@ -1,4 +1,5 @@
 import Platform
+import Text
 
 /// An instance, as DescribeInstances reports it.
 package struct Instance: Decodable, Sendable, Tagged {
@@ -24,6 +25,12 @@ package struct Instance: Decodable, Sendable, Tagged {
 
   private struct Placement: Decodable {
     let availabilityZone: String
+    let tenancy: String?
+  }
+
+  private struct Processors: Decodable {
+    let coreCount: Int?
+    let threadsPerCore: Int?
   }
 
   private struct Group: Decodable {
@@ -31,13 +38,15 @@ package struct Instance: Decodable, Sendable, Tagged {
     let groupName: String?
   }
 
-  private struct Profile: Decodable {}
-
   private enum CodingKeys: String, CodingKey {
     case id = "instanceID"
     case namedState = "state"
     case vpc = "vpcID"
-    case launchTime, imageID, placement, tags, blockDeviceMappings, securityGroups, iamInstanceProfile
+    case type = "instanceType"
+    case subnet = "subnetID"
+    case profile = "iamInstanceProfile"
+    case launchTime, imageID, placement, tags, blockDeviceMappings, securityGroups, metadataOptions
+    case cpuOptions, instanceLifecycle, capacityReservationID
     case privateAddress = "privateIpAddress"
     case publicAddress = "publicIpAddress"
     case privateName = "privateDnsName"
@@ -48,8 +57,12 @@ package struct Instance: Decodable, Sendable, Tagged {
   /// When it was launched, or last started.
   package let launchTime: Timestamp
   package let imageID: ID<Image>
+  package let type: String
   package let tags: Tags?
   package let vpc: ID<VPC>?
+  package let subnet: ID<Subnet>?
+  package let profile: InstanceProfile?
+  package let metadataOptions: MetadataOptions?
   package let privateAddress: String?
   package let publicAddress: String?
   /// EC2 reports an empty name for an instance that has none.
@@ -59,18 +72,51 @@ package struct Instance: Decodable, Sendable, Tagged {
   private let placement: Placement
   private let blockDeviceMappings: [Disk]?
   private let securityGroups: [Group]?
-  private let iamInstanceProfile: Profile?
+  private let cpuOptions: Processors?
+  private let instanceLifecycle: String?
+  private let capacityReservationID: String?
 
   package var state: State { namedState.name }
   package var zone: String { placement.availabilityZone }
   package var disks: [Disk] { blockDeviceMappings ?? [] }
   package var securityGroupNames: [String] { (securityGroups ?? []).compactMap(\.groupName) }
   package var securityGroupIDs: [ID<SecurityGroup>] { (securityGroups ?? []).compactMap(\.groupID) }
-  package var hasRole: Bool { iamInstanceProfile != nil }
+  package var vCPUs: Int { (cpuOptions?.coreCount ?? 0) * (cpuOptions?.threadsPerCore ?? 0) }
+  /// False for Spot, reserved and dedicated capacity.
+  package var isOnDemand: Bool {
+    instanceLifecycle == nil && (capacityReservationID ?? "").isEmpty && placement.tenancy != "host"
+  }
   package var autoScalingGroup: String? { tags?["aws:autoscaling:groupName"] }
   package var launchTemplate: ID<LaunchTemplate>? { tags?["aws:ec2launchtemplate:id"].map(ID.init) }
 
   package func volume(at device: String) -> ID<EBSVolume>? { disks.first { $0.deviceName == device }?.volume }
+}
+
+/// The instance profile of an instance or a launch template.
+package struct InstanceProfile: Decodable, Sendable {
+  private enum CodingKeys: String, CodingKey {
+    case givenName = "name"
+    case arn
+  }
+
+  private let givenName: String?
+  private let arn: String?
+
+  package var name: String { givenName ?? (arn ?? "").bytewise.split(separator: "/").suffix(1).joined() }
+}
+
+/// Who can reach the instance metadata service.
+package struct MetadataOptions: Decodable, Sendable {
+  private enum CodingKeys: String, CodingKey {
+    case hopLimit = "httpPutResponseHopLimit"
+    case httpTokens
+  }
+
+  package let hopLimit: Int?
+  private let httpTokens: String?
+
+  /// Nil if a launch template leaves that open.
+  package var requiresTokens: Bool? { httpTokens.map { $0 == "required" } }
 }
 
 /// The result of one of EC2's status checks (EC2 API reference, InstanceStatusSummary).
@@ -88,6 +134,11 @@ extension AWSClient {
         filter("instance-state-name", states.map(\.rawValue))
       ]
     )
+  }
+
+  /// The instances in these states that have a tag, with any value.
+  package func instances(in states: [Instance.State], withTag key: String) throws -> [Instance] {
+    try instances(matching: [filter("tag-key", [key]), filter("instance-state-name", states.map(\.rawValue))])
   }
 
   /// Includes those that were terminated in about the last hour (EC2 API reference, DescribeInstances).
@@ -133,9 +184,9 @@ extension AWSClient {
     }
   }
 
-  package func tag(_ instances: [ID<Instance>], with tag: (key: String, value: String)) throws {
+  package func tag<Resource: Tagged>(_ resources: [ID<Resource>], with tag: (key: String, value: String)) throws {
     try perform(
-      ["ec2", "create-tags", "--resources"] + instances.map(\.description) + [
+      ["ec2", "create-tags", "--resources"] + resources.map(\.description) + [
         "--tags", "Key=\(tag.key),Value=\(tag.value)",
       ]
     )

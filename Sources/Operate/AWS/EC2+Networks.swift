@@ -1,3 +1,5 @@
+import Text
+
 package struct VPC: Decodable, Sendable {
   private struct Association: Decodable {
     struct State: Decodable {
@@ -9,22 +11,65 @@ package struct VPC: Decodable, Sendable {
   }
 
   package let vpcID: ID<VPC>
+  package let ownerID: String?
+  package let dhcpOptionsID: String?
   private let cidrBlock: String
   private let cidrBlockAssociationSet: [Association]?
 
-  /// Its IPv4 CIDR blocks.
+  /// Its IPv4 CIDR blocks, the primary one first.
   package var blocks: [String] {
-    [cidrBlock] + (cidrBlockAssociationSet ?? []).filter { $0.cidrBlockState.state == "associated" }.map(\.cidrBlock)
+    let associated: [Association] = (cidrBlockAssociationSet ?? []).filter { $0.cidrBlockState.state == "associated" }
+    return [cidrBlock] + associated.map(\.cidrBlock).filter { $0 != cidrBlock }
   }
 }
 
 package struct Subnet: Decodable, Sendable {
+  private enum CodingKeys: String, CodingKey {
+    case id = "subnetID"
+    case zone = "availabilityZone"
+    case block = "cidrBlock"
+    case isDefault = "defaultForAz"
+    case assignsPublicAddresses = "mapPublicIpOnLaunch"
+    case vpcID
+  }
+
+  package let id: ID<Subnet>
   package let vpcID: ID<VPC>
+  package let zone: String
+  /// Nil if it has only IPv6 addresses.
+  package let block: String?
+  package let isDefault: Bool
+  package let assignsPublicAddresses: Bool
 }
 
-package struct SecurityGroup: Decodable, Sendable, Tagged {
-  package let vpcID: ID<VPC>?
-  package let tags: Tags?
+package struct RouteTable: Decodable, Sendable {
+  package struct Route: Decodable, Sendable {
+    fileprivate let destinationCidrBlock: String?
+    fileprivate let state: String?
+    private let gatewayID: String?
+
+    package var leadsToInternetGateway: Bool { gatewayID?.bytewise.hasPrefix("igw-") == true }
+  }
+
+  private struct Association: Decodable {
+    let subnetID: ID<Subnet>?
+    let main: Bool?
+  }
+
+  package let routeTableID: ID<RouteTable>
+  private let routes: [Route]
+  private let associations: [Association]
+
+  /// Whether it applies to the subnets that have no route table of their own.
+  package var isMain: Bool { associations.contains { $0.main == true } }
+  package var subnets: [ID<Subnet>] { associations.compactMap(\.subnetID) }
+  package var defaultRoute: Route? { routes.first { $0.destinationCidrBlock == "0.0.0.0/0" && $0.state == "active" } }
+}
+
+/// The attributes of a VPC that a private hosted zone needs.
+package enum DNSAttribute: String, CaseIterable, Sendable {
+  case support = "enableDnsSupport"
+  case hostnames = "enableDnsHostnames"
 }
 
 package struct NetworkInterface: Decodable, Sendable, Tagged {
@@ -64,28 +109,62 @@ extension AWSClient {
     return reply.vpcs
   }
 
-  package func subnet(_ id: ID<Subnet>) throws -> Subnet? {
+  package func subnet(_ id: ID<Subnet>) throws -> Subnet? { try subnets(["--subnet-ids", "\(id)"]).first }
+
+  package func subnets(of vpc: ID<VPC>) throws -> [Subnet] { try subnets(["--filters", filter("vpc-id", [vpc])]) }
+
+  private func subnets(_ options: [String]) throws -> [Subnet] {
     struct Reply: Decodable {
       let subnets: [Subnet]
     }
-    let reply: Reply = try call(["ec2", "describe-subnets", "--subnet-ids", "\(id)"])
-    return reply.subnets.first
+    let reply: Reply = try call(["ec2", "describe-subnets"] + options)
+    return reply.subnets
   }
 
-  package func securityGroup(_ id: ID<SecurityGroup>) throws -> SecurityGroup? {
-    try securityGroups(["--group-ids", "\(id)"]).first
-  }
-
-  package func securityGroup(named name: String, in vpc: ID<VPC>) throws -> SecurityGroup? {
-    try securityGroups(["--filters", filter("group-name", [name]), filter("vpc-id", [vpc])]).first
-  }
-
-  private func securityGroups(_ options: [String]) throws -> [SecurityGroup] {
+  package func routeTables(of vpc: ID<VPC>) throws -> [RouteTable] {
     struct Reply: Decodable {
-      let securityGroups: [SecurityGroup]
+      let routeTables: [RouteTable]
     }
-    let reply: Reply = try call(["ec2", "describe-security-groups"] + options)
-    return reply.securityGroups
+    let reply: Reply = try call(["ec2", "describe-route-tables", "--filters", filter("vpc-id", [vpc])])
+    return reply.routeTables
+  }
+
+  package func isOff(_ attribute: DNSAttribute, in vpc: ID<VPC>) throws -> Bool {
+    struct Reply: Decodable {
+      struct Attribute: Decodable {
+        let value: Bool
+      }
+
+      let enableDnsSupport: Attribute?
+      let enableDnsHostnames: Attribute?
+    }
+    let reply: Reply = try call([
+      "ec2", "describe-vpc-attribute", "--vpc-id", "\(vpc)", "--attribute", attribute.rawValue,
+    ])
+    return (attribute == .support ? reply.enableDnsSupport : reply.enableDnsHostnames)?.value == false
+  }
+
+  /// The DNS servers that DHCP gives the VPC's instances.
+  package func nameServers(of vpc: VPC) throws -> [String] {
+    struct Reply: Decodable {
+      struct Value: Decodable {
+        let value: String
+      }
+      struct Setting: Decodable {
+        let key: String
+        let values: [Value]
+      }
+      struct Options: Decodable {
+        let dhcpConfigurations: [Setting]
+      }
+
+      let dhcpOptions: [Options]
+    }
+    // A VPC without options has the id `default`.
+    guard let id: String = vpc.dhcpOptionsID, id.bytewise.hasPrefix("dopt-") else { return [] }
+    let reply: Reply = try call(["ec2", "describe-dhcp-options", "--dhcp-options-ids", id])
+    return reply.dhcpOptions.flatMap(\.dhcpConfigurations).filter { $0.key == "domain-name-servers" }.flatMap(\.values)
+      .map(\.value)
   }
 
   package func networkInterfaces(in vpc: ID<VPC>) throws -> [NetworkInterface] {

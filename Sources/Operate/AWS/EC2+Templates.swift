@@ -1,3 +1,9 @@
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
+
 /// An AMI, as DescribeImages reports it.
 package struct Image: Decodable, Sendable {
   package let imageID: ID<Image>
@@ -10,7 +16,112 @@ package struct LaunchTemplate: Decodable, Sendable {
   package let launchTemplateName: String
 }
 
+/// Selects a version of a launch template.
+package struct TemplateReference: Decodable, Sendable {
+  package static let latestVersion: String = "$Latest"
+
+  private enum CodingKeys: String, CodingKey {
+    case id = "launchTemplateID"
+    case name = "launchTemplateName"
+    case givenVersion = "version"
+  }
+
+  private var id: ID<LaunchTemplate>?
+  private let name: String?
+  private var givenVersion: String?
+
+  package init(latestOf name: String) { (self.name, givenVersion) = (name, Self.latestVersion) }
+
+  /// A number, `$Latest` or `$Default`.
+  package var version: String { givenVersion ?? "$Default" }
+
+  package var latest: TemplateReference {
+    var reference: TemplateReference = self
+    reference.givenVersion = Self.latestVersion
+    return reference
+  }
+
+  fileprivate var selector: [String] {
+    id == nil ? option("--launch-template-name", name) : option("--launch-template-id", id)
+  }
+}
+
+package struct TemplateVersion: Decodable, Sendable {
+  private enum CodingKeys: String, CodingKey {
+    case name = "launchTemplateName"
+    case number = "versionNumber"
+    case data = "launchTemplateData"
+  }
+
+  package let name: String
+  package let number: Int
+  package let data: TemplateData
+}
+
+/// The settings in a launch template, or in a request for one.
+package struct TemplateData: Decodable, Sendable {
+  private struct Interface: Decodable {
+    let privateIpAddress: String?
+    let groups: [ID<SecurityGroup>]?
+  }
+
+  private struct Specification: Decodable {
+    let resourceType: String?
+    let tags: Tags?
+  }
+
+  private enum CodingKeys: String, CodingKey {
+    case image = "imageID"
+    case profile = "iamInstanceProfile"
+    case encodedUserData = "userData"
+    case instanceType, metadataOptions, securityGroupIds, networkInterfaces, tagSpecifications
+  }
+
+  /// The id of an AMI, or `resolve:ssm:` and the parameter that holds one.
+  package let image: String?
+  package let instanceType: String?
+  package let profile: InstanceProfile?
+  package let metadataOptions: MetadataOptions?
+  package let encodedUserData: String?
+  private let securityGroupIds: [ID<SecurityGroup>]?
+  private let networkInterfaces: [Interface]?
+  private let tagSpecifications: [Specification]?
+
+  /// Nil if the JSON is damaged.
+  package init?(json: String) {
+    guard let data: TemplateData = try? JSONDecoder.forAWS.decode(Self.self, from: Data(json.utf8)) else { return nil }
+    self = data
+  }
+
+  package var fixedAddress: String? { networkInterfaces?.first?.privateIpAddress }
+  package var instanceTags: Tags? { tagSpecifications?.first { $0.resourceType == "instance" }?.tags }
+
+  /// A network interface has its own list (EC2 API reference, RequestLaunchTemplateData).
+  package var securityGroups: [ID<SecurityGroup>] {
+    (securityGroupIds ?? []) + (networkInterfaces?.first?.groups ?? [])
+  }
+}
+
 extension AWSClient {
+  /// Nil if the launch template or that version doesn't exist.
+  package func version(_ reference: TemplateReference) throws -> TemplateVersion? {
+    try versions(selectedBy: reference.selector + ["--versions", reference.version]).first
+  }
+
+  package func allVersions(of template: TemplateReference) throws -> [TemplateVersion] {
+    try versions(selectedBy: template.selector)
+  }
+
+  private func versions(selectedBy options: [String]) throws -> [TemplateVersion] {
+    struct Reply: Decodable {
+      let launchTemplateVersions: [TemplateVersion]
+    }
+    let reply: Reply? = try ignoring("NotFound", "does not exist") {
+      try call(["ec2", "describe-launch-template-versions"] + options)
+    }
+    return reply?.launchTemplateVersions ?? []
+  }
+
   /// The AMIs of any owner whose names match one of these wildcard patterns.
   package func images(named patterns: [String]) throws -> [Image] {
     struct Reply: Decodable {

@@ -13,18 +13,45 @@ package struct EBSVolume: Decodable, Sendable, Tagged {
   private enum CodingKeys: String, CodingKey {
     case id = "volumeID"
     case zone = "availabilityZone"
-    case state, createTime, tags, attachments
+    case type = "volumeType"
+    case state, createTime, tags, attachments, size, iops, throughput
   }
 
   package let id: ID<EBSVolume>
   package let state: State
   package let zone: String
   package let createTime: Timestamp
+  package let type: String
+  /// In GiB.
+  package let size: Int
+  package let iops: Int?
+  /// In MiB/s.
+  package let throughput: Int?
   package let tags: Tags?
   private let attachments: [Attachment]?
 
   package var instance: ID<Instance>? { attachments?.first?.instanceID }
   package var isDeletedOnTermination: Bool { attachments?.first?.deleteOnTermination == true }
+}
+
+/// A setting that EBS can change in an existing volume.
+package enum VolumeSetting: Sendable, Equatable {
+  case type(String)
+  case iops(Int)
+  case throughput(Int)
+  case size(Int)
+
+  /// Its option of the CLI, without the dashes, and its value.
+  package var option: (name: String, value: String) {
+    switch self {
+    case .type(let type): ("volume-type", type)
+    case .iops(let iops): ("iops", "\(iops)")
+    case .throughput(let throughput): ("throughput", "\(throughput)")
+    case .size(let size): ("size", "\(size)")
+    }
+  }
+
+  fileprivate var arguments: [String] { ["--\(option.name)", option.value] }
 }
 
 /// An EBS snapshot, as DescribeSnapshots reports it.
@@ -56,6 +83,62 @@ extension AWSClient {
     }
     let reply: Reply = try call(["ec2", "describe-volumes", "--filters", filter])
     return reply.volumes
+  }
+
+  /// Creates a blank volume; `key` is a KMS key other than the account's default.
+  package func createVolume(
+    in zone: String,
+    settings: [VolumeSetting],
+    isEncrypted: Bool,
+    key: String?,
+    tags: [(key: String, value: String)]
+  ) throws -> ID<EBSVolume> {
+    struct Reply: Decodable {
+      let volumeID: ID<EBSVolume>
+    }
+    let encryption: [String] = [isEncrypted ? "--encrypted" : "--no-encrypted"] + option("--kms-key-id", key)
+    let options: [String] = settings.flatMap(\.arguments) + encryption + tagSpecification(of: "volume", tags)
+    let reply: Reply = try call(["ec2", "create-volume", "--availability-zone", zone] + options)
+    return reply.volumeID
+  }
+
+  package func modify(_ volume: ID<EBSVolume>, to settings: [VolumeSetting]) throws {
+    try perform(["ec2", "modify-volume", "--volume-id", "\(volume)"] + settings.flatMap(\.arguments))
+  }
+
+  /// False from the state `optimizing` on, in which a new size is usable.
+  package func isBeingModified(_ volume: ID<EBSVolume>) throws -> Bool {
+    struct Reply: Decodable {
+      struct Modification: Decodable {
+        let modificationState: String
+      }
+
+      let volumesModifications: [Modification]
+    }
+    let reply: Reply = try call(["ec2", "describe-volumes-modifications", "--volume-ids", "\(volume)"])
+    return reply.volumesModifications.contains { $0.modificationState == "modifying" }
+  }
+
+  /// The id, ARN or alias of the key that encrypts a volume that names none.
+  package func defaultEBSKey() throws -> ID<KMSKey> {
+    struct Reply: Decodable {
+      let kmsKeyID: ID<KMSKey>
+    }
+    let reply: Reply = try call(["ec2", "get-ebs-default-kms-key-id"])
+    return reply.kmsKeyID
+  }
+
+  package func createSnapshot(of volume: ID<EBSVolume>, description: String, tags: [(key: String, value: String)])
+    throws -> ID<Snapshot>
+  {
+    struct Reply: Decodable {
+      let snapshotID: ID<Snapshot>
+    }
+    let reply: Reply = try call(
+      ["ec2", "create-snapshot", "--volume-id", "\(volume)", "--description", description]
+        + tagSpecification(of: "snapshot", tags)
+    )
+    return reply.snapshotID
   }
 
   /// The account's own snapshots with a tag.

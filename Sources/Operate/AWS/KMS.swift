@@ -3,12 +3,17 @@ package struct KMSKey: Decodable, Sendable {
     case enabled = "Enabled"
     case disabled = "Disabled"
     case pendingDeletion = "PendingDeletion"
+    case pendingImport = "PendingImport"
     case unknown
   }
 
   package let keyID: ID<KMSKey>
   package let keyState: State
   package let description: String?
+  package let arn: String
+  private let keyManager: String
+
+  package var isCustomerManaged: Bool { keyManager == "CUSTOMER" }
 }
 
 extension AWSClient {
@@ -20,6 +25,23 @@ extension AWSClient {
   package func key(_ id: ID<KMSKey>) throws -> KMSKey {
     let reply: KeyReply = try call(["kms", "describe-key", "--key-id", "\(id)"])
     return reply.keyMetadata
+  }
+
+  /// The text of the key's policy, and the principals of its grants.
+  package func permissions(on key: ID<KMSKey>) throws -> [String] {
+    struct Policy: Decodable {
+      let policy: String
+    }
+    struct Grants: Decodable {
+      struct Grant: Decodable {
+        let granteePrincipal: String?
+      }
+
+      let grants: [Grant]
+    }
+    let policy: Policy = try call(["kms", "get-key-policy", "--key-id", "\(key)", "--policy-name", "default"])
+    let grants: Grants = try call(["kms", "list-grants", "--key-id", "\(key)"])
+    return [policy.policy] + grants.grants.compactMap(\.granteePrincipal)
   }
 
   /// Nil if the alias doesn't exist.

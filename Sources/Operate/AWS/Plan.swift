@@ -4,17 +4,23 @@ import Text
 package struct Plan: Sendable {
   /// What needs the user's approval for each resource.
   package enum Action: Sendable {
-    case stop, suspend, untag, overwrite, delete
-    /// Creates something that takes the place of one that may be lost.
+    case stop, suspend, untag, overwrite, revoke, delete
+    /// Creates something that takes the place of another, which may be lost or is then hidden.
     case create
+  }
+
+  /// What answers a question in advance.
+  package enum Option: String, Sendable {
+    case yes = "--yes"
+    case blankVolumes = "--blank-volumes"
   }
 
   package struct Question: Equatable, Sendable {
     package let text: String
-    /// Whether `--yes` answers it.
-    package let acceptsOption: Bool
+    /// Nil if only a person can answer.
+    package let option: Option?
 
-    package init(_ text: String, acceptsOption: Bool = true) { (self.text, self.acceptsOption) = (text, acceptsOption) }
+    package init(_ text: String, answeredBy option: Option? = .yes) { (self.text, self.option) = (text, option) }
   }
 
   package private(set) var sentences: [String] = []
@@ -23,7 +29,7 @@ package struct Plan: Sendable {
 
   package init() {}
 
-  package var deletes: Bool { resources[.delete] != nil }
+  package var deletes: Bool { resources[.delete] != nil || resources[.revoke] != nil }
 
   /// Adds a change that destroys nothing, or a consequence of one.
   package mutating func add(_ sentence: String) { if !sentences.contains(sentence) { sentences.append(sentence) } }
@@ -41,8 +47,8 @@ package struct Plan: Sendable {
     add(sentence)
   }
 
-  package mutating func ask(_ text: String, acceptsOption: Bool = true) {
-    let question: Question = Question(text, acceptsOption: acceptsOption)
+  package mutating func ask(_ text: String, answeredBy option: Option? = .yes) {
+    let question: Question = Question(text, answeredBy: option)
     if !questions.contains(question) { questions.append(question) }
   }
 

@@ -1,7 +1,11 @@
 import Text
 
 package struct HostedZone: Sendable {
+  /// What a listing shows of a zone.
+  package typealias Summary = (id: ID<HostedZone>, domain: String)
+
   package let id: ID<HostedZone>
+  package let domain: String
   package let comment: String?
   /// Empty for a public zone.
   package let vpcs: [ID<VPC>]
@@ -18,20 +22,38 @@ package struct DNSRecord: Decodable, Sendable {
 
   private let name: String
   private let type: String
+  /// Nil for an alias.
+  package let ttl: Int?
   private let resourceRecords: [Value]?
   private let aliasTarget: Alias?
 
-  /// The name in lowercase, without the final dot.
-  ///
-  /// Route 53 lists an asterisk in octal.
-  package var host: String {
-    name.bytewise.split(separator: ".").joined(separator: ".").bytewise.replacing(#"\052"#, with: "*")
-  }
+  package var host: String { plain(name) }
   package var isAddress: Bool { type == "A" }
   /// Whether it answers a query for an IPv4 address.
   package var resolves: Bool { isAddress || type == "CNAME" }
   /// Addresses, or the name that it points to.
   package var values: [String] { resourceRecords?.map(\.value) ?? aliasTarget.map { [$0.dnsName] } ?? [] }
+
+  /// Whether it is one of the two that Route 53 creates with the zone of this domain.
+  package func isPartOfZone(for domain: String) -> Bool { host == domain && (type == "NS" || type == "SOA") }
+}
+
+/// A name without the final dot.
+///
+/// Route 53 lists names in lowercase, and an asterisk in octal.
+private func plain(_ name: String) -> String {
+  name.bytewise.split(separator: ".").joined(separator: ".").bytewise.replacing(#"\052"#, with: "*")
+}
+
+private struct ZoneEntry: Decodable {
+  struct Settings: Decodable {
+    let comment: String?
+    let privateZone: Bool?
+  }
+
+  let id: String
+  let name: String
+  let config: Settings?
 }
 
 extension ID<HostedZone> {
@@ -40,10 +62,10 @@ extension ID<HostedZone> {
 }
 
 extension AWSClient {
-  /// The VPC's private hosted zone for this domain.
-  ///
+  package static let missingZone: String = "NoSuchHostedZone"
+
   /// The CLI has no paginator for this call (github.com/boto/botocore/issues/3772).
-  package func privateZone(for domain: String, of vpc: ID<VPC>, in region: String) throws -> ID<HostedZone>? {
+  package func privateZones(of vpc: ID<VPC>, in region: String) throws -> [HostedZone.Summary] {
     struct Reply: Decodable {
       struct Summary: Decodable {
         let name: String
@@ -53,37 +75,50 @@ extension AWSClient {
       let hostedZoneSummaries: [Summary]
       let nextToken: String?
     }
+    var zones: [HostedZone.Summary] = []
     var next: [String] = []
     repeat {
       let page: Reply = try call(
         ["route53", "list-hosted-zones-by-vpc", "--vpc-id", "\(vpc)", "--vpc-region", region, "--no-paginate"] + next
       )
-      if let zone: Reply.Summary = page.hostedZoneSummaries.first(where: { $0.name == "\(domain)." }) {
-        return ID(path: zone.hostedZoneID)
-      }
+      zones += page.hostedZoneSummaries.map { (ID(path: $0.hostedZoneID), plain($0.name)) }
       next = page.nextToken.map { $0.isEmpty ? [] : ["--next-token", $0] } ?? []
     } while !next.isEmpty
-    return nil
+    return zones
   }
 
-  /// Nil if the zone doesn't exist.
-  package func hostedZone(_ id: ID<HostedZone>) throws -> HostedZone? {
+  package func publicZones() throws -> [HostedZone.Summary] {
     struct Reply: Decodable {
-      struct Settings: Decodable {
-        let comment: String?
-      }
-      struct Zone: Decodable {
-        let config: Settings?
-      }
+      let hostedZones: [ZoneEntry]
+    }
+    let reply: Reply = try call(["route53", "list-hosted-zones"])
+    return reply.hostedZones.filter { $0.config?.privateZone != true }.map { (ID(path: $0.id), plain($0.name)) }
+  }
+
+  /// Throws `missingZone` if the zone doesn't exist.
+  package func hostedZone(_ id: ID<HostedZone>) throws -> HostedZone {
+    struct Reply: Decodable {
       struct Association: Decodable {
         let vpcID: ID<VPC>
       }
 
-      let hostedZone: Zone
+      let hostedZone: ZoneEntry
       let vpcs: [Association]?
     }
-    let reply: Reply? = try ignoring("NoSuchHostedZone") { try call(["route53", "get-hosted-zone", "--id", "\(id)"]) }
-    return reply.map { HostedZone(id: id, comment: $0.hostedZone.config?.comment, vpcs: ($0.vpcs ?? []).map(\.vpcID)) }
+    let reply: Reply = try call(["route53", "get-hosted-zone", "--id", "\(id)"])
+    return HostedZone(
+      id: id,
+      domain: plain(reply.hostedZone.name),
+      comment: reply.hostedZone.config?.comment,
+      vpcs: (reply.vpcs ?? []).map(\.vpcID)
+    )
+  }
+
+  package func associate(_ zone: ID<HostedZone>, with vpc: ID<VPC>, in region: String) throws {
+    try perform([
+      "route53", "associate-vpc-with-hosted-zone", "--hosted-zone-id", "\(zone)", "--vpc",
+      "VPCRegion=\(region),VPCId=\(vpc)",
+    ])
   }
 
   package func records(in zone: ID<HostedZone>) throws -> [DNSRecord] {
@@ -103,11 +138,7 @@ extension AWSClient {
     reference: String
   ) throws -> ID<HostedZone> {
     struct Reply: Decodable {
-      struct Zone: Decodable {
-        let id: String
-      }
-
-      let hostedZone: Zone
+      let hostedZone: ZoneEntry
     }
     let reply: Reply = try call([
       "route53", "create-hosted-zone", "--name", "\(domain).", "--vpc", "VPCRegion=\(region),VPCId=\(vpc)",

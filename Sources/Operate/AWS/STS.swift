@@ -1,10 +1,14 @@
+import Text
+
+/// Whom the credentials belong to.
+package struct Caller: Decodable, Sendable {
+  package let account: String
+  private let arn: String
+
+  /// The second field of every ARN in the account, such as `aws-cn`.
+  package var partition: String { arn.bytewise.split(separator: ":").dropFirst().prefix(1).joined() }
+}
+
 extension AWSClient {
-  /// The id of the account that the credentials belong to.
-  package func account() throws -> String {
-    struct Reply: Decodable {
-      let account: String
-    }
-    let reply: Reply = try call(["sts", "get-caller-identity"])
-    return reply.account
-  }
+  package func caller() throws -> Caller { try call(["sts", "get-caller-identity"]) }
 }

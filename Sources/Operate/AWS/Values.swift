@@ -19,13 +19,14 @@ package struct ID<Resource>: Hashable, Comparable, Decodable, Sendable, CustomSt
 package struct Tags: Decodable, Sendable {
   private struct Tag: Decodable {
     let key: String
-    let value: String
+    /// A launch template may omit it.
+    let value: String?
   }
 
   private let values: [String: String]
 
   package init(from decoder: any Decoder) throws {
-    values = Dictionary(try [Tag](from: decoder).map { ($0.key, $0.value) }) { first, _ in first }
+    values = Dictionary(try [Tag](from: decoder).map { ($0.key, $0.value ?? "") }) { first, _ in first }
   }
 
   package subscript(key: String) -> String? { values[key] }
@@ -52,6 +53,12 @@ package struct Timestamp: Comparable, Decodable, Sendable {
     guard let date: Date = try? Date(whole + "Z", strategy: .iso8601) else { return nil }
     (self.text, rest) = (whole, text.dropFirst(19))
     seconds = date.timeIntervalSince1970
+  }
+
+  /// `now` is in seconds since 1970.
+  package init(now: Double) {
+    (seconds, rest) = (now.rounded(.down), "")
+    text = String(Date(timeIntervalSince1970: seconds).formatted(.iso8601).prefix(19))
   }
 
   package init(from decoder: any Decoder) throws {

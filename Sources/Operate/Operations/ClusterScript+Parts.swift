@@ -43,7 +43,7 @@ extension ClusterScript {
     case .console, .pastedInstances, .pastedBrokerGroups, .pastedSharedGroup, .generatedGroups:
       [
         .awsCli, .launchTemplates, .securityGroup, .roles, .volumes, .groups, .pastedGroup, .hostedZone, .instances,
-        .dnsRemoval, .keptSettings, .backupPolicy, .prepare, .paste,
+        .dnsRemoval, .keptSettings, .backupPolicy,
       ]
     }
   }

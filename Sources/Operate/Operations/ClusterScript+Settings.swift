@@ -49,7 +49,6 @@ extension ClusterScript {
       ("REQUIRES", cluster.dataRequirements),
       ("COST", cost.total.map(String.init) ?? ""),
       ("PRICE_CAVEAT", cluster.priceCaveat),
-      ("BOOTSTRAP_SERVERS", cluster.bootstrapServers(cluster.externalClientListener)),
       ("STOPPED_COST", cost.whileStopped.map(String.init) ?? ""),
       ("ALARMS", Alarm.all(of: cluster).map { "\(cluster.stackName)-\($0.name)" }.joined(separator: " ")),
       ("ALARM_STACK", cluster.alarmStack?.name ?? ""),
@@ -63,7 +62,6 @@ extension ClusterScript {
       ("CONNECT_WITHOUT_ROLE", cluster.brokersWithoutConnectorRole.map { String($0) }.joined(separator: " ")),
       flag("NAMES_CLIENTS", !network.clients.isEmpty),
       flag("NAMES_VPC", network.namesVPC),
-      flag("DECODES_USER_DATA", cluster.operatingSystem.decodesBase64UserData),
       ("SSH_USER", cluster.operatingSystem.user),
       ("SSH_ADDRESS", network.usesPublicAddressForSSH ? "PublicIpAddress" : "PrivateIpAddress"),
       ("PUBLIC_LISTENER", cluster.listeners.first(where: \.isPublic)?.name.value ?? ""),
@@ -171,15 +169,8 @@ extension ClusterScript {
   }
 
   private static func ingress(of cluster: Cluster) -> [String] {
-    Ingress.all(of: cluster).map { rule in
-      let source =
-        switch rule.source {
-        case .nodes: "nodes"
-        case .vpc: "vpc"
-        case .admitted: "admitted"
-        case .named(let source): source
-        }
-      return ([source] + rule.ports.map(String.init)).joined(separator: " ")
+    ClusterDescription.Resources.Opening.all(of: cluster).map {
+      ([$0.source] + $0.ports.map(String.init)).joined(separator: " ")
     }
   }
 }

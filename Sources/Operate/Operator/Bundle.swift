@@ -24,9 +24,7 @@ struct Bundle {
   }
 
   func addUpload(to plan: inout Plan) throws {
-    guard
-      context.cluster.nodes.contains(where: { context.files.userData(of: $0)?.containsSetting("BUNDLE", name) == true })
-    else {
+    guard try context.files.userData(of: context.cluster.nodes[0]).containsSetting("BUNDLE", name) else {
       throw Failure("bundle.sh does not match the user-data. Render the cluster again.")
     }
     plan.add("Store bundle.sh in Parameter Store, as the parts of \(name).")

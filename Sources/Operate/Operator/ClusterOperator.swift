@@ -39,8 +39,8 @@ package struct ClusterOperator: Sendable {
     let place: AccountCheck = AccountCheck(cluster: cluster, history: history)
     let region: String = try place.region(in: effects, orConfiguredIn: unplaced)
     let aws: AWSClient = unplaced.in(region: region)
-    let account: String = try aws.account()
-    try place.verify(account: account, region: region)
+    let caller: Caller = try aws.caller()
+    try place.verify(account: caller.account, region: region)
     let nodes: NodeChannel = NodeChannel(
       cluster: cluster,
       aws: aws,
@@ -54,10 +54,12 @@ package struct ClusterOperator: Sendable {
         cluster: cluster,
         history: history,
         files: files,
+        command: invocation.name,
         options: invocation.options,
         directory: directory,
         scratch: scratch,
-        account: account,
+        account: caller.account,
+        partition: caller.partition,
         region: region,
         aws: aws,
         nodes: nodes,

@@ -9,6 +9,11 @@ struct Failure: Error {
   let message: String
 
   init(_ message: String) { self.message = message }
+
+  /// A resource has one of the cluster's names, but not its tags.
+  init(unrelated kind: String, named name: String) {
+    self.init("an unrelated \(kind) is named \(name). Delete it, or choose a different cluster name.")
+  }
 }
 
 /// A function has failed on a node, whose errors have been printed.
@@ -114,20 +119,4 @@ final class Console: Sendable {
     default: "\(error)"
     }
   }
-}
-
-extension String {
-  /// The lines that aren't empty.
-  var lines: [String] { bytewise.split(separator: "\n").map(String.init) }
-
-  var withoutFinalLineBreaks: String {
-    String(Substring(utf8.dropLast(utf8.reversed().prefix { $0 == UInt8(ascii: "\n") }.count)))
-  }
-
-  /// The line of a program's errors that usually says the most.
-  var lastLine: String { lines.last ?? "" }
-}
-
-extension Sequence where Element: CustomStringConvertible {
-  func joined(by separator: String) -> String { map(\.description).joined(separator: separator) }
 }

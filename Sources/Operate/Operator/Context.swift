@@ -14,11 +14,14 @@ struct Context: Sendable {
   let cluster: ClusterDescription
   let history: History
   let files: RenderedFiles
+  let command: OperatorCommand
   let options: Set<OperatorCommand.Option>
   let directory: OutputDirectory
   /// A private directory, which is deleted after the command.
   let scratch: String
   let account: String
+  /// Such as `aws-cn`.
+  let partition: String
   let region: String
   let aws: AWSClient
   let nodes: any NodeAccess

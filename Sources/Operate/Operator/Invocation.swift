@@ -3,7 +3,7 @@ import Text
 
 /// The arguments of `cluster.sh`.
 struct Invocation: Sendable {
-  private let name: OperatorCommand
+  let name: OperatorCommand
   private let operands: [String]
   let options: Set<OperatorCommand.Option>
 
@@ -37,6 +37,7 @@ struct Invocation: Sendable {
     }
     let second: String? = operands.dropFirst().first
     return switch name {
+    case .prepare: PrepareCommand()
     case .connect: ConnectCommand(user: operands.first)
     case .status: StatusCommand()
     case .lag: LagCommand(group: operands.first)

@@ -28,6 +28,16 @@ struct OutputDirectory: Sendable {
     }
   }
 
+  /// Empty if the subdirectory doesn't exist.
+  func names(in name: String) throws(FileError) -> [String] {
+    do {
+      return try Platform.names(in: path(of: name))
+    } catch {
+      if error.isMissing { return [] }
+      throw error
+    }
+  }
+
   func description() throws -> ClusterDescription {
     let file: String = path(of: ClusterDescription.path)
     guard let json: [UInt8] = try contents(of: ClusterDescription.path) else {
@@ -44,18 +54,33 @@ struct OutputDirectory: Sendable {
     }
   }
 
-  /// Adds facts to `History.launchedPath`, into which the history of a prepared cluster moves first.
-  func record(_ facts: [History.Fact]) throws {
-    let (file, saved): (String, History) = (path(of: History.launchedPath), try history())
+  /// Adds facts to the history.
+  ///
+  /// With `isLaunch`, the history of a cluster that was only prepared moves to `History.launchedPath` first.
+  func record(_ facts: [History.Fact], isLaunch: Bool) throws {
+    let name: String = try mergeHistory(isLaunch: isLaunch)
+    for fact in facts where try !history().has(fact) {
+      // An editor may have dropped the last line break.
+      let isLineOpen: Bool = try contents(of: name)?.last.map { $0 != UInt8(ascii: "\n") } ?? false
+      try append(Array("\(isLineOpen ? "\n" : "")\(fact)\n".utf8), toFile: path(of: name))
+    }
+  }
+
+  /// Removes the lines that begin with the words of a fact.
+  func forget(_ fact: History.Fact) throws {
+    let name: String = try mergeHistory(isLaunch: false)
+    try replaceFile(at: path(of: name), with: Array(try history().text(without: fact).utf8), isPrivate: false)
+  }
+
+  /// Returns the name of the one file that then holds the history.
+  private func mergeHistory(isLaunch: Bool) throws -> String {
+    let saved: History = try history()
+    guard isLaunch || saved.hasDeployed else { return History.preparedPath }
     if try contents(of: History.preparedPath) != nil {
-      try replaceFile(at: file, with: Array(saved.text.utf8), isPrivate: false)
+      try replaceFile(at: path(of: History.launchedPath), with: Array(saved.text().utf8), isPrivate: false)
       try remove(path(of: History.preparedPath))
     }
-    for fact in facts where try !history().hasRecorded(fact) {
-      // An editor may have dropped the last line break.
-      let isLineOpen: Bool = try contents(of: History.launchedPath)?.last.map { $0 != UInt8(ascii: "\n") } ?? false
-      try append(Array("\(isLineOpen ? "\n" : "")\(fact)\n".utf8), toFile: file)
-    }
+    return History.launchedPath
   }
 
   func history() throws -> History {

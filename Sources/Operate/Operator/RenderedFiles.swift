@@ -1,44 +1,80 @@
+import AWS
+import Cluster
 import Operations
 import Platform
 import Text
 
 /// The rendered files that commands need besides the description, as they were when the command started.
 struct RenderedFiles: Sendable {
+  static let sessionPolicy: String = "iam/session.json"
+  static let trustPolicy: String = "iam/trust.json"
+
   private var texts: [String: String] = [:]
   private let directory: OutputDirectory
   private let hasTopics: Bool
+  /// The paths of the nodes' IAM policies.
+  let policies: [String]
 
   init(of cluster: ClusterDescription, in directory: OutputDirectory) throws {
     (self.directory, hasTopics) = (directory, cluster.topics?.areDeclared == true)
-    let ofNodes: [String] = cluster.nodes.flatMap { [Self.userDataPath(of: $0), Self.composePath(of: $0.broker)] }
-    for path in Set(ofNodes + ["topics", "bundle.sh", "cloudformation.yaml"]) {
+    policies = try directory.names(in: "iam").filter { glob("policy*.json", matches: $0[...]) }.sorted().map {
+      "iam/\($0)"
+    }
+    let ofNodes: [String] = cluster.nodes.flatMap {
+      [Self.userDataPath(of: $0), Self.templatePath(of: $0), Self.composePath(of: $0.broker)]
+    }
+    let others: [String] = [
+      "topics", "bundle.sh", "cloudformation.yaml", AlarmStack.path, Self.trustPolicy, Self.sessionPolicy,
+    ]
+    for path in Set(ofNodes + policies + others) {
       texts[path] = try directory.contents(of: path).map { String(decoding: $0, as: UTF8.self) }
     }
   }
 
   /// Without this file, Kafka would seem to have settings that the profile has dropped.
-  func topics() throws(Failure) -> String { hasTopics ? try required("topics") : "" }
+  func topics() throws(Failure) -> String { hasTopics ? try text(at: "topics") : "" }
 
   var bundle: String? { texts["bundle.sh"] }
   var template: String? { texts["cloudformation.yaml"] }
 
-  /// Nil if only a stack's template has it.
-  func userData(of node: ClusterDescription.Node) -> UserData? {
-    texts[Self.userDataPath(of: node)].map { UserData($0) }
+  func exists(_ path: String) -> Bool { texts[path] != nil }
+
+  func userData(of node: ClusterDescription.Node) throws(Failure) -> UserData {
+    UserData(try text(at: Self.userDataPath(of: node)))
+  }
+
+  func launchTemplate(of node: ClusterDescription.Node) throws(Failure) -> TemplateData {
+    guard let data: TemplateData = TemplateData(json: try text(at: Self.templatePath(of: node))) else {
+      throw damage(at: Self.templatePath(of: node))
+    }
+    return data
+  }
+
+  func instanceType(of node: ClusterDescription.Node) throws(Failure) -> String {
+    guard let type: String = try launchTemplate(of: node).instanceType else {
+      throw damage(at: Self.templatePath(of: node))
+    }
+    return type
   }
 
   func composeFile(of broker: Int) throws(Failure) -> ComposeFile {
-    ComposeFile(try required(Self.composePath(of: broker)))
+    ComposeFile(try text(at: Self.composePath(of: broker)))
   }
 
-  private func required(_ path: String) throws(Failure) -> String {
+  func text(at path: String) throws(Failure) -> String {
     guard let text: String = texts[path] else {
       throw Failure("\(directory.path(of: path)) is missing. Restore it from git.")
     }
     return text
   }
 
+  func damage(at path: String) -> Failure { Failure("\(directory.path(of: path)) is damaged. Restore it from git.") }
+
   private static func userDataPath(of node: ClusterDescription.Node) -> String { "\(node.directory)/user-data.yaml" }
+
+  private static func templatePath(of node: ClusterDescription.Node) -> String {
+    "\(node.directory)/launch-template.json"
+  }
 
   private static func composePath(of broker: Int) -> String { "broker-\(broker)/docker-compose.yml" }
 }

@@ -57,7 +57,11 @@ extension Rendering {
     let directory = rendered.nodeGroup.directoryName
     return encodings.map { encoding in OutputFile("\(directory)/\(encoding.fileName)") { rendered.encoded(encoding) } }
       + rendered.nodes.map { node in OutputFile("broker-\(node.node.id)/docker-compose.yml") { node.composeFile } }
-      + [.json(path: "\(directory)/launch-template.json") { rendered.template.data(userData: rendered.launchedBytes) }]
+      + [
+        .json(path: "\(directory)/launch-template.json") {
+          rendered.template.data(encodedUserData: rendered.launchedBase64)
+        }
+      ]
   }
 
   /// A readable copy of support.sh, and the bundle that nodes download at boot.
@@ -138,7 +142,13 @@ extension Rendering {
     return [
       OutputFile(ClusterScript.path, isExecutable: true) { script },
       OutputFile(ClusterDescription.path) {
-        ClusterDescription(of: cluster, stage: rollout.order.stage, history: earlierRenders).json
+        ClusterDescription(
+          of: cluster,
+          subnets: nodeGroups[0].nodes[0].subnets,
+          stage: rollout.order.stage,
+          history: earlierRenders,
+          userDataFile: nodeGroups[0].encoding.fileName
+        ).json
       },
       OutputFile("topology.svg") { picture.bytes },
       OutputFile("index.html") { page(picture, readme: readme) },

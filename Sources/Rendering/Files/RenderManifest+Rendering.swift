@@ -68,7 +68,7 @@ extension Rendering {
     facts["volume"] = YAMLNode(.mapping(cluster.data.volume.fields(named: \.blockDeviceName)))
     // If only `instance.policies` creates the role, no other setting shows that a running instance lacks it.
     facts.add(
-      template: template.data(userData: []),
+      template: template.data(encodedUserData: ""),
       isProfileGiven: cluster.instanceProfile != nil || !cluster.needsPermissionsToBoot
     )
     let variables = NodeEnvironment.variables(for: rendered, in: cluster)

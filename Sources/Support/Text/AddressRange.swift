@@ -48,7 +48,9 @@ package struct AddressRange: Sendable, Equatable, CustomStringConvertible {
   package var description: String { "\(Self.text(networkAddress))/\(prefixLength)" }
 
   /// The gateway address (the second address of the range), with the prefix length.
-  package var gateway: String { "\(Self.text(networkAddress + 1))/\(prefixLength)" }
+  package var gateway: String { "\(address(at: 1))/\(prefixLength)" }
+
+  package func address(at offset: UInt32) -> String { Self.text(networkAddress + offset) }
 
   private static func text(_ address: UInt32) -> String {
     stride(from: 24, through: 0, by: -8).map { String(address >> UInt32($0) & 0xFF) }.joined(separator: ".")

@@ -31,8 +31,6 @@ import Testing
         export AWS_ACCESS_KEY_ID=\(account) AWS_REGION=us-east-1 AWS_DEFAULT_REGION=us-east-1 AWS_MAX_ATTEMPTS=1
         export LAB=$PWD/lab CLUSTER=orders PATIENCE=0 CALM=0 PATH=\(LocalAWS.commands):$PATH
         kafka-cloud-init() { "$PROGRAM" "$@"; }
-        curl() { echo 198.51.100.7; }
-        export -f curl
         \(script)
         """,
         in: scratch,
@@ -296,8 +294,6 @@ import Testing
       export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount()) AWS_REGION=us-east-1 AWS_DEFAULT_REGION=us-east-1
       export LAB=$PWD/lab CLUSTER=quickstart PATIENCE=0 CALM=0 PATH=\(LocalAWS.commands):$PATH
       kafka-cloud-init() { "$PROGRAM" "$@"; }
-      curl() { echo 198.51.100.7; }
-      export -f curl
       kafka-cloud-init render quickstart > log
       console output/quickstart < /dev/null
       # Every team's quickstart looks the same, so its owner confirms it once.

@@ -52,7 +52,7 @@ import Testing
     let output = try run(
       """
       export CLUSTER=\(name) AWS_REGION=ap-northeast-2 AWS_DEFAULT_REGION=ap-northeast-2
-      curl() { return 1; }; export -f curl
+      export OWN_ADDRESS=
       kafka-cloud-init render \(name)
       DENIED_CALLS=$PWD/expected cluster prepare || grep -o 'an administrator must run' log
       BASH_ENV= cluster prepare
@@ -96,12 +96,12 @@ import Testing
       aws ec2 create-launch-template-version --launch-template-name orders-brokers --launch-template-data UserData=AAAA > log
       aws autoscaling update-auto-scaling-group --auto-scaling-group-name orders-brokers --max-size 6 --health-check-type ELB
       aws autoscaling resume-processes --auto-scaling-group-name orders-brokers
-      cluster prepare; grep -oE 'other user-data|m5.large,|tags of|profile[.]|group[.]|3 to 6|only EC2|AZRebalance|may fail' log
+      cluster prepare; grep -oE 'differs from|m5.large,|tags of|profile[.]|group[.]|3 to 6|only EC2|AZRebalance|may fail' log
       """
     )
     #expect(
       output
-        == "prepare again\nother user-data\nm5.large,\ntags of\nprofile.\ngroup.\n3 to 6\nonly EC2\nAZRebalance\nmay fail\n"
+        == "prepare again\ndiffers from\nm5.large,\ntags of\nprofile.\ngroup.\n3 to 6\nonly EC2\nAZRebalance\nmay fail\n"
     )
   }
 
@@ -218,7 +218,10 @@ import Testing
       rm -r profiles/orders.yaml output
       kafka-cloud-init init orders --no-secure --zones us-east-1a,us-east-1b,us-east-1c --delivery launch-template --vpc $OWN
       kafka-cloud-init render orders
-      echo '[[ $* != *is-default* ]] || exit 0' > lab/replies
+      cat > lab/replies << 'END'
+      [[ $* != *is-default*json ]] || echo '{"Vpcs": []}'
+      [[ $* != *is-default* ]] || exit 0
+      END
       . output/orders/variables.sh
       BASH_ENV= cluster prepare
       echo n | script -qec 'output/orders/cluster.sh launch' /dev/null > log || grep -o 'Launch anyway' log

@@ -50,6 +50,7 @@ import Testing
         "cloudformation.yaml": "\(isClaimed ? field.name : field.blockDeviceName): \(value)",
         "\(Terraform.directory)/main.tf.json": "\(field.terraformName): \(value)",
       ]
+      expected["operator.json"] = " : \(value)"
       if !isClaimed { expected["broker-1/launch-template.json"] = "\(field.blockDeviceName): \(value)" }
       #expect(try expected.filter { try !file($0.key).contains($0.value) } == [:])
     }

@@ -35,7 +35,12 @@ class Call:
         return self.words[-2:] == ("--output", "json")
 
     def __str__(self) -> str:
-        return " ".join(" ".join(self.words).split())
+        return " ".join(" ".join(self.repeatable_words).split())
+
+    @property
+    def repeatable_words(self) -> list[str]:
+        """Without a new hosted zone's reference, which has the time."""
+        return [word for before, word in zip(("", *self.words), self.words, strict=False) if before != "--caller-reference"]
 
 
 @dataclasses.dataclass(eq=False)
@@ -138,7 +143,7 @@ class World:
             paths += map(str, pathlib.Path(call.directory, "terraform").rglob("*.tf*"))
         contents = [inventory.digest(path.read_bytes()) for path in map(pathlib.Path(call.directory).joinpath, sorted(paths)) if path.is_file()]
         # Terraform writes to the temporary directory, whose name differs between runs.
-        return repr((call.words if call.words[0] == "terraform" else [SCRATCH.sub("", word) for word in call.words], contents, settings, call.input))
+        return repr((call.words if call.words[0] == "terraform" else [SCRATCH.sub("", word) for word in call.repeatable_words], contents, settings, call.input))
 
     def perform(self, call: Call, state: State) -> Answer:
         self.enter(state)

@@ -13,20 +13,21 @@ enum ShellSource {
     let marker: Substring = condition.dropFirst()
     let pieces: [Substring] = text.bytewise.split(separator: marker, omittingEmptySubsequences: false)
     if pieces.count < 2 { return text }
-    var selected: [UInt8] = Array(pieces[0].utf8)
+    var selected: String = String(pieces[0])
     for piece in pieces.dropFirst() {
       let name: Substring = piece.prefix(before: "\n")
-      if selected.last != condition.utf8.first {
-        selected += Array(marker.utf8) + piece.utf8
+      if selected.utf8.last != condition.utf8.first {
+        selected += "\(marker)\(piece)"
       } else if names.contains(String(name)) {
-        selected.removeLast()
-        selected += piece.utf8.dropFirst(name.utf8.count)
+        selected = String(Substring(selected.utf8.dropLast()))
+        selected += Substring(piece.utf8.dropFirst(name.utf8.count))
       } else {
-        selected.removeSubrange((selected.lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0)...)
-        selected += piece.utf8.dropFirst(name.utf8.count + 1)
+        let lineBreak: String.Index? = selected.utf8.lastIndex(of: UInt8(ascii: "\n"))
+        selected = lineBreak.map { String(Substring(selected.utf8[...$0])) } ?? ""
+        selected += Substring(piece.utf8.dropFirst(name.utf8.count + 1))
       }
     }
-    return String(decoding: selected, as: UTF8.self)
+    return selected
   }
 
   /// Removes comments and blank lines, as `grep -Ev '^ *(#|$)'` does.

@@ -6,7 +6,7 @@ import YAML
 /// The Amazon Data Lifecycle Manager policy that takes and expires daily snapshots of the data volumes.
 package struct Backup: Sendable {
   private let cluster: Cluster
-  private let days: Int
+  package let days: Int
 
   package init?(of cluster: Cluster) {
     guard let days = cluster.backupDays else { return nil }

@@ -26,9 +26,9 @@ package struct LaunchTemplate: Sendable {
   package let fields: Mapping
 
   /// The input of `aws ec2 create-launch-template --launch-template-data`.
-  package func data(userData: [UInt8]) -> YAMLNode {
+  package func data(encodedUserData: String) -> YAMLNode {
     var data = fields
-    data["UserData"] = .string(base64(userData))
+    data["UserData"] = .string(encodedUserData)
     return YAMLNode(.mapping(data))
   }
 

@@ -38,6 +38,8 @@ extension ClusterDescription {
     }
 
     package let bootstrapServers: String
+    /// That of the bootstrap servers.
+    package let port: Int
     package let instanceListener: InstanceListener?
     /// Kafka's `security.protocol`.
     package let securityProtocol: String
@@ -96,6 +98,7 @@ extension ClusterDescription.Clients {
   init(of cluster: Cluster) {
     let listener: Listener = cluster.externalClientListener
     bootstrapServers = cluster.bootstrapServers(listener)
+    port = listener.port.value
     instanceListener = InstanceListener(of: cluster)
     securityProtocol = listener.securityProtocol.value.rawValue
     saslMechanism = cluster.security?.mechanism.rawValue

@@ -6,7 +6,14 @@ import Diagnostics
 import Services
 
 extension ClusterDescription {
-  package init(of cluster: Cluster, stage: RenderedStage?, history: ClusterScript.EarlierRenders) {
+  /// `subnets` are those of the compose files.
+  package init(
+    of cluster: Cluster,
+    subnets: [String],
+    stage: RenderedStage?,
+    history: ClusterScript.EarlierRenders,
+    userDataFile: String
+  ) {
     format = Self.currentFormat
     name = cluster.name
     id = cluster.explicitClusterID?.value
@@ -15,17 +22,15 @@ extension ClusterDescription {
     release = cluster.release.version
     hasShippedName = Cluster.shippedNames.contains(cluster.name)
     mechanism = cluster.security?.mechanism.rawValue
-    authority = cluster.security?.parameter.map {
-      Authority(
-        parameter: $0,
-        key: cluster.caKMSKey ?? "alias/aws/ssm",
-        createsKey: cluster.createsIAMRoles && !cluster.route.tracksResources
-      )
-    }
+    authority = cluster.security?.parameter.map { Authority(parameter: $0, key: cluster.caKMSKey ?? "alias/aws/ssm") }
     bundlePath = cluster.bundlePath
     topics = Topics(of: cluster, stage: stage)
     costWhileStopped = cluster.monthlyCost.whileStopped.map { "about \($0) USD a month\(cluster.priceCaveat)" }
     earlierHashes = history.earlierHashes.joined(separator: " ")
+    launchHashes = history.acceptedHashes.filter { $0.part == "launch" }.map { "\($0.broker):\($0.hash)" }.joined(
+      separator: " "
+    )
+    resources = Resources(of: cluster, subnets: subnets)
     network = Network(
       vpc: cluster.network.vpc?.value,
       securityGroups: cluster.securityGroups,
@@ -51,7 +56,7 @@ extension ClusterDescription {
       }
     }
     launch = Launch(
-      mayBePasted: history.mayBePasted || cluster.routes.includeAWSCLI,
+      mayLackTags: history.mayBePasted,
       tracksResources: cluster.route.tracksResources,
       createsGroups: !cluster.route.isPasted,
       needsOwnGroup: cluster.route == .pastedSharedGroup,
@@ -59,7 +64,9 @@ extension ClusterDescription {
       stack: cluster.stackName,
       alarms: Alarm.all(of: cluster).map { "\(cluster.stackName)-\($0.name)" },
       imageNames: Architecture.allCases.map { MachineImage.of(cluster.operatingSystem, $0) }
-        .filter { image in cluster.nodeGroups.contains { $0.imageParameter == image.parameter } }.map(\.nameFilter)
+        .filter { image in cluster.nodeGroups.contains { $0.imageParameter == image.parameter } }.map(\.nameFilter),
+      userDataFile: userDataFile,
+      decodesUserData: cluster.operatingSystem.decodesBase64UserData
     )
     dataVolume = DataVolume(
       device: cluster.data.device,
@@ -76,7 +83,15 @@ extension ClusterDescription {
       usesPublicAddress: cluster.network.usesPublicAddressForSSH,
       admitsLastOperator: ClusterScript.admitsOperator(cluster)
     )
-    self.stage = stage.map { Stage(number: $0.number, name: $0.name, addsBrokers: $0.change == .growth) }
+    self.stage = stage.map {
+      Stage(
+        number: $0.number,
+        name: $0.name,
+        purpose: $0.purpose,
+        addsBrokers: $0.change == .growth,
+        altersQuorum: $0.change.altersQuorum
+      )
+    }
     finalization = cluster.finalizationCommand
     fixes = NodeFix.dataFixes(of: cluster).map { Fix(marker: $0.marker, risk: $0.risk) }
     nodeFunctions = NodeFunctions(of: cluster, stage: stage)

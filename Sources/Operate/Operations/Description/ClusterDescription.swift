@@ -26,8 +26,8 @@ package struct ClusterDescription: Codable, Sendable {
 
   /// How the instances come to exist.
   package struct Launch: Codable, Sendable {
-    /// Whether people may have launched instances from pasted user-data, and so without the cluster's tags.
-    package let mayBePasted: Bool
+    /// Whether the cluster may have been launched by hand, from files that gave its resources no tags.
+    package let mayLackTags: Bool
     /// Whether a stack or a Terraform module owns the resources.
     package let tracksResources: Bool
     /// Whether the deployment has Auto Scaling groups.
@@ -40,6 +40,10 @@ package struct ClusterDescription: Codable, Sendable {
     package let alarms: [String]
     /// Wildcard patterns for the names of the AMIs that new instances get; empty with a custom AMI.
     package let imageNames: [String]
+    /// The name of the file to paste, in each node's directory.
+    package let userDataFile: String
+    /// Whether the operating system's cloud-init removes a second base64 encoding.
+    package let decodesUserData: Bool
   }
 
   package struct DataVolume: Codable, Sendable {
@@ -85,8 +89,6 @@ package struct ClusterDescription: Codable, Sendable {
     package let parameter: String
     /// The id, ARN or alias of the KMS key that encrypts it.
     package let key: String
-    /// Whether the operator creates the cluster's own key, rather than a stack or module.
-    package let createsKey: Bool
   }
 
   /// What Kafka's topics are compared with.
@@ -110,7 +112,10 @@ package struct ClusterDescription: Codable, Sendable {
   package struct Stage: Codable, Sendable {
     package let number: Int
     package let name: String
+    /// What it does, as a clause.
+    package let purpose: String
     package let addsBrokers: Bool
+    package let altersQuorum: Bool
   }
 
   /// A fix to the nodes' code that protects data.
@@ -143,6 +148,9 @@ package struct ClusterDescription: Codable, Sendable {
   package let costWhileStopped: String?
   /// The hashes of the files that the directory held before, with spaces between them; see `Lineage`.
   package let earlierHashes: String
+  /// The launch hashes that count as up to date, each as `BROKER:HASH`, with spaces between them; see `AcceptedHashes`.
+  package let launchHashes: String
+  package let resources: Resources
   package let network: Network
   package let dns: DNS
   package let nodes: [Node]

@@ -2,7 +2,9 @@
 extension History {
   /// What a command has created or seen in AWS.
   package enum Resource: String, Sendable {
-    case vpc, volume, zone, placeholder, key, parameter
+    case vpc, volume, zone, placeholder, association, key, parameter, role, bundle, backups
+    /// A security group or an instance profile that the profile has named, and that the user may have pasted.
+    case fromProfile = "from-profile"
     case securityGroup = "security-group"
     /// A snapshot or volume that was left when the data was deleted on purpose.
     case remnant
@@ -12,11 +14,24 @@ extension History {
     case history
   }
 
+  package enum StageProgress: String, Sendable {
+    case started, prepared, done
+    case votersAdded = "voters-added"
+  }
+
   /// One line.
   package struct Fact: Sendable, CustomStringConvertible {
     package let description: String
 
     package static func place(account: String, region: String) -> Self { Self(description: "\(account) \(region)") }
+
+    package static func clusterID(_ id: String) -> Self { Self(description: "id \(id)") }
+
+    /// Clients may connect from this secondary CIDR block of the VPC.
+    package static func clients(in block: String) -> Self { Self(description: "clients \(block)") }
+
+    /// The role that only lets the user log in is the cluster's own.
+    package static func sessionRole(_ name: String) -> Self { Self(description: "role \(name)") }
 
     /// These brokers have run, so a missing volume of theirs is lost.
     package static func launched(_ brokers: [Int]) -> Self {
@@ -38,8 +53,8 @@ extension History {
     /// The CA has been in Parameter Store.
     package static let authority: Self = Self(description: "authority")
 
-    package static func stage(_ number: Int, _ progress: String) -> Self {
-      Self(description: "stage \(number) \(progress)")
+    package static func stage(_ number: Int, _ progress: StageProgress) -> Self {
+      Self(description: "stage \(number) \(progress.rawValue)")
     }
   }
 

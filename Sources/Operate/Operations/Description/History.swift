@@ -71,10 +71,12 @@ package struct History: Sendable {
 
   package func has(_ fact: Fact) -> Bool { (saved + pending.map(\.words)).contains(fact.words) }
 
-  /// The lines of both files, each once.
-  package var text: String {
+  /// The lines of both files, each once, except those that begin with the words of a fact.
+  package func text(without fact: Fact? = nil) -> String {
     var seen: Set<[String]> = []
-    return saved.filter { seen.insert($0).inserted }.map { $0.joined(separator: " ") + "\n" }.joined()
+    return saved.filter { line in seen.insert(line).inserted && fact.map { line.starts(with: $0.words) } != true }.map {
+      $0.joined(separator: " ") + "\n"
+    }.joined()
   }
 }
 

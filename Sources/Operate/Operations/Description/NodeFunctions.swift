@@ -8,7 +8,7 @@ import Text
 package struct NodeFunctions: Codable, Sendable {
   package let voters: [Int]
   private let usesZooKeeper: Bool
-  private let hasDynamicQuorum: Bool
+  package let hasDynamicQuorum: Bool
   /// Whether the brokers are in a migration to KRaft.
   private let isMigrating: Bool
   private let restartsOnlyBroker: Bool

@@ -3,7 +3,7 @@ import Text
 
 /// A command that `cluster.sh` hands to `kafka-cloud-init operate`, in the order of the help.
 package enum OperatorCommand: String, CaseIterable, Sendable {
-  case connect, status, lag, logs, shell, ui, tunnel, stop, start, move, topics, renew, authority
+  case prepare, connect, status, lag, logs, shell, ui, tunnel, stop, start, move, topics, renew, authority
   case uploadBundle = "upload-bundle"
 
   /// Those that the cluster has a use for.
@@ -24,6 +24,7 @@ package enum OperatorCommand: String, CaseIterable, Sendable {
     case dryRun = "--dry-run"
     case apply = "--apply"
     case authority = "--authority"
+    case blankVolumes = "--blank-volumes"
   }
 
   /// Its options, besides `--verbose` and `--yes`, which all commands accept.
@@ -31,6 +32,7 @@ package enum OperatorCommand: String, CaseIterable, Sendable {
     switch self {
     case .connect, .status, .lag, .logs, .shell, .ui, .tunnel: []
     case .stop, .start, .move, .authority, .uploadBundle: [.dryRun]
+    case .prepare: [.dryRun, .blankVolumes]
     case .topics: [.apply, .dryRun]
     case .renew: [.authority, .dryRun]
     }
@@ -39,7 +41,7 @@ package enum OperatorCommand: String, CaseIterable, Sendable {
   /// The names of its operands, in brackets if they are optional.
   package var operands: [String] {
     switch self {
-    case .status, .stop, .start, .topics, .renew, .authority, .uploadBundle: []
+    case .prepare, .status, .stop, .start, .topics, .renew, .authority, .uploadBundle: []
     case .move: ["BROKER,BROKER..."]
     case .connect, .tunnel: ["[USER]"]
     case .lag: ["[GROUP]"]
@@ -57,6 +59,14 @@ package enum OperatorCommand: String, CaseIterable, Sendable {
 
   private var explanation: String {
     switch self {
+    case .prepare:
+      """
+      Create what pasted user-data needs, and print what to select in the EC2 console. It never creates or changes a launch template, Auto
+      Scaling group or instance. Run it again once the instances exist, to check your settings, and to add DNS records, backups and alarms.
+      --blank-volumes allows a blank volume for each broker whose data volume is lost.
+      It finishes its work, and then exits with status 1 if an instance has another broker's user-data, is in a zone or VPC in which it
+      cannot work, or lacks its tags, its data volume's tags, its security group or a role that its boot needs. Other mistakes are warnings.
+      """
     case .connect:
       """
       Produce and consume a test record, then print connection settings for applications.

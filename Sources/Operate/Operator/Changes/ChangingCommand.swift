@@ -16,11 +16,15 @@ protocol ChangingCommand: Command {
 
 /// What a command requires of the cluster.
 struct Needs {
+  /// The kinds of ownership that need no question.
+  var trusted: [Classification.Ownership] = [.own, .found]
   /// The kinds of ownership that are enough without a terminal, unless `--yes` would also answer all further questions.
   var unattended: [Classification.Ownership] = [.pasted, .similar]
   var acceptsStoppedCluster: Bool = false
   /// Whether the rendered files must fit the running cluster.
   var checksFiles: Bool = true
+  /// Whether the history says that the cluster was launched, even if it has not run.
+  var recordsLaunch: Bool = true
 }
 
 extension ChangingCommand {
@@ -30,7 +34,7 @@ extension ChangingCommand {
     try ClusterLock.hold(in: context) {
       let draft: Draft = try Draft(in: context, needs: needs)
       let work: Work = try plan(in: draft)
-      try Execution(approving: draft.plan, for: draft.records, in: context).map(work)
+      try draft.approve().map(work)
     }
     return 0
   }

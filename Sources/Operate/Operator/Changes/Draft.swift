@@ -4,14 +4,24 @@ import Text
 
 /// A plan in the making, for a cluster that has passed the checks that all changes share.
 final class Draft {
+  /// The seconds that it takes to read a warning.
+  static let longReading: Int = 20
+
   let context: Context
   let network: ClusterNetwork
   let classification: Classification
   private(set) var records: Records
   var plan: Plan = Plan()
+  /// Whether the plan can lose data or widen access.
+  private(set) var isRisky: Bool = false
+  private var readingSeconds: Int = 0
+  private let needs: Needs
 
   var inventory: Inventory { records.inventory }
-  private var cluster: ClusterDescription { context.cluster }
+  var cluster: ClusterDescription { context.cluster }
+  var situation: Situation {
+    Situation(context: context, network: network, classification: classification, records: records)
+  }
 
   init(in context: Context, needs: Needs) throws {
     let inventory: Inventory = try context.inventory()
@@ -22,7 +32,7 @@ final class Draft {
     try context.checkNoRestoreIsPending(in: inventory)
     if inventory.isStopped && !needs.acceptsStoppedCluster { throw context.stoppedFailure }
 
-    self.context = context
+    (self.context, self.needs) = (context, needs)
     // The command that held the lock before may have added to the history.
     records = Records(inventory: inventory, history: try context.directory.history())
     network = try ClusterNetwork(of: records, in: context)
@@ -31,17 +41,39 @@ final class Draft {
       evidence: AccountEvidence(records: records, network: network, context: context)
     )
     remember(classification.facts)
-    switch classification.ownership {
-    case .own, .found: break
-    case .disputed: planDispute()
-    case .pasted, .similar, .unused, .unknown:
-      try confirmOwnership(trustsUnattended: needs.unattended.contains(classification.ownership))
+    if classification.ownership == .disputed {
+      planDispute()
+    } else if !needs.trusted.contains(classification.ownership) {
+      try confirmOwnership()
     }
     if needs.checksFiles { try RunningStateCheck(draft: self).run() }
   }
 
   /// The history gets these facts only if the plan is approved.
   func remember(_ facts: [History.Fact]) { records.history.pending += facts }
+
+  /// Notes that the plan can lose data or widen access, which a cluster that doesn't exist yet can't.
+  func markAsRisky() { isRisky = isRisky || inventory.hasVolumesOrInstances }
+
+  func addRisk(_ sentence: String) {
+    plan.add(sentence)
+    markAsRisky()
+  }
+
+  /// Lets a person cancel within so many seconds, if the plan asks nothing.
+  func allowReading(forSeconds seconds: Int) { readingSeconds = max(readingSeconds, seconds) }
+
+  /// Nil for a dry run.
+  func approve() throws -> Execution? {
+    if plan.deletes && !context.options.contains(.yes) { allowReading(forSeconds: Self.longReading) }
+    return try Execution(
+      approving: plan,
+      for: records,
+      in: context,
+      readingSeconds: readingSeconds,
+      isLaunch: needs.recordsLaunch || classification.state == .launched
+    )
+  }
 
   private var historyPath: String { context.directory.path(of: History.launchedPath) }
 
@@ -58,7 +90,7 @@ final class Draft {
     askForOwnership()
   }
 
-  private func confirmOwnership(trustsUnattended: Bool) throws {
+  private func confirmOwnership() throws {
     let console: Console = context.console
     console.log(
       "A cluster named \(cluster.name) exists, but it was not launched from this directory. If it is not yours, choose a different name."
@@ -76,7 +108,7 @@ final class Draft {
     if context.options.contains(.dryRun) { return }
     if !context.options.contains(.yes) {
       if console.isInteractive { return askForOwnership() }
-      if trustsUnattended { return }
+      if needs.unattended.contains(classification.ownership) { return }
     }
     let facts: [History.Fact] =
       [.place(account: context.account, region: context.region)]
@@ -87,7 +119,7 @@ final class Draft {
   }
 
   private func askForOwnership() {
-    plan.ask("Is it your cluster?", acceptsOption: false)
+    plan.ask("Is it your cluster?", answeredBy: nil)
     remember(records.confirmation)
   }
 

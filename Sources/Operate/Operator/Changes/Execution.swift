@@ -4,19 +4,19 @@ import Platform
 
 /// An approved plan, and the cluster as it was last seen while that plan is applied.
 final class Execution {
-  /// How long the user has to read a plan that deletes something, if nothing was asked.
-  private static let readingSeconds: Int = 20
-
   let context: Context
   let plan: ApprovedPlan
   private(set) var records: Records
+  private let isLaunch: Bool
 
   var inventory: Inventory { records.inventory }
 
   /// Prints the plan, asks its questions, and checks that it is still current.
   ///
-  /// Nil for a dry run.
-  init?(approving draft: Plan, for records: Records, in context: Context) throws {
+  /// Nil for a dry run. `isLaunch` says whether the history then counts as the proof of a launch.
+  init?(approving draft: Plan, for records: Records, in context: Context, readingSeconds: Int = 0, isLaunch: Bool)
+    throws
+  {
     let ssh: [String] =
       context.effects.variable("USE_SSH") == nil
       ? [] : ["Reach the nodes over SSH if Systems Manager is denied, because USE_SSH is set."]
@@ -28,9 +28,10 @@ final class Execution {
     }
     context.console.log(text)
     (self.context, self.records, plan) = (context, records, try draft.approve(confirmingBy: context.confirm))
-    if draft.deletes && draft.questions.isEmpty && context.console.isInteractive && !context.options.contains(.yes) {
-      context.console.log("Press Ctrl-C within \(Self.readingSeconds) seconds to cancel.")
-      try context.effects.clock.sleep(seconds: Double(Self.readingSeconds))
+    self.isLaunch = isLaunch
+    if readingSeconds > 0 && draft.questions.isEmpty && context.console.isInteractive {
+      context.console.log("Press Ctrl-C within \(readingSeconds) seconds to cancel.")
+      try context.effects.clock.sleep(seconds: Double(readingSeconds))
     }
     try reload()
     let changed: [String] = Set(
@@ -58,20 +59,25 @@ final class Execution {
 
   func remember(_ facts: [History.Fact]) throws {
     if facts.isEmpty { return }
-    try context.directory.record([.place(account: context.account, region: context.region)] + facts)
+    try context.directory.record([.place(account: context.account, region: context.region)] + facts, isLaunch: isLaunch)
+    records.history = try context.directory.history()
+  }
+
+  func forget(_ fact: History.Fact) throws {
+    try context.directory.forget(fact)
     records.history = try context.directory.history()
   }
 
   /// Lists the resources again, and throws unless `problem` finds none.
   ///
   /// It tries several times, because changes appear with a delay (EC2 API reference, "Eventual consistency").
-  func verify(_ command: OperatorCommand, advice: String? = nil, problem: () throws -> String?) throws {
+  func verify(advice: String? = nil, problem: () throws -> String?) throws {
     for attemptsLeft in (0..<6).reversed() {
       try reload()
       guard let reason: String = try problem() else { return }
       if attemptsLeft == 0 {
         throw Failure(
-          "\(command.rawValue) did not reach the planned state: \(reason). \(advice ?? context.usualAdvice)"
+          "\(context.command.rawValue) did not reach the planned state: \(reason). \(advice ?? context.usualAdvice)"
         )
       }
       try context.effects.pause(seconds: 5)
@@ -84,11 +90,11 @@ extension Context {
   ///
   /// No answer means no.
   func confirm(_ question: Plan.Question) throws {
-    if try question.acceptsOption && options.contains(.yes) || console.confirms(question.text) { return }
+    if options.contains(where: { $0.rawValue == question.option?.rawValue }) { return }
+    if try console.confirms(question.text) { return }
     throw Failure(
-      question.acceptsOption
-        ? "cancelled. To confirm without a prompt, pass --yes."
-        : "cancelled. No option answers this question; to confirm, type y."
+      question.option.map { "cancelled. To confirm without a prompt, pass \($0.rawValue)." }
+        ?? "cancelled. No option answers this question; to confirm, type y."
     )
   }
 }

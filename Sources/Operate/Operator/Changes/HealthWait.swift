@@ -48,8 +48,7 @@ struct HealthWait {
     if let problems: String = try askAnyNode(.checkCluster) { return problems }
     // A repair removes the old voter entry before it adds the new one, and can fail in between. Until a growth has added its
     // voters, they are expected to be missing.
-    guard let stage: ClusterDescription.Stage = cluster.stage, stage.addsBrokers,
-      ["voters-added", "done"].contains(where: { execution.records.history.hasRecorded(.stage(stage.number, $0)) })
+    guard cluster.stage?.addsBrokers == true, [.votersAdded, .done].contains(where: execution.records.hasReached)
     else { return nil }
     return try askAnyNode(.checkVoters(voters.map(\.broker)))?.lines.map { $0.prefix(before: ",") }.joined(
       separator: "\n"

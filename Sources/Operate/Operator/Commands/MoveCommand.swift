@@ -40,8 +40,7 @@ struct MoveCommand: ChangingCommand {
       // The new replicas of a running reassignment count as under-replicated, and can take hours to catch up.
       if !resumes { try HealthWait(in: execution).run() }
       try context.reassign(by: .continueMove(to: brokers), on: keeper, everySeconds: 10)
-      try execution.verify(.move, advice: "They may have been created during the reassignment. Run this command again.")
-      {
+      try execution.verify(advice: "They may have been created during the reassignment. Run this command again.") {
         let topics: [String] = try context.output(
           of: .printTopics(outside: brokers),
           on: keeper,

@@ -17,7 +17,7 @@ struct RenewCommand: ChangingCommand {
         context.console.log("Broker \(broker): renewing its certificates")
         try execution.run(step: "renew", on: broker)
       }
-      try execution.verify(.renew) {
+      try execution.verify {
         try brokers.first {
           try !context.nodes.call(.areCertificatesFresh, on: execution.member(of: $0).instance).isSuccess
         }.map {
@@ -99,7 +99,7 @@ struct RotateAuthorityCommand: ChangingCommand {
       let resumption: String =
         "give the clients their new \(step.credential) before you run this command again, because step \(step.rawValue) is complete"
       context.console.resume(by: resumption)
-      try execution.verify(.renew, advice: "To continue, \(resumption).") {
+      try execution.verify(advice: "To continue, \(resumption).") {
         try store.read(.progress) == (step.next ?? .trust).waiting && store.read(.hash) == hash
           ? nil : "the stored CA differs from the one that this command wrote"
       }

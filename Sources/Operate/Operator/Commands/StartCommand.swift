@@ -1,5 +1,4 @@
 import AWS
-import Catalog
 import Operations
 import Platform
 
@@ -21,7 +20,7 @@ struct StartCommand: ChangingCommand {
     }
     if !alarms.isEmpty { draft.plan.add("Enable the actions of these alarms: \(alarms.joined(by: " ")).") }
     draft.plan.allow(.untag, on: tagged, "Remove the tag \(Instance.stoppedTag.key) from \(tagged.joined(by: " ")).")
-    var dns: DNSChanges? = try DNSChanges(planningIn: draft)
+    var dns: DNSChanges? = try DNSChanges(of: context.cluster.nodes, planningIn: draft)
 
     return { execution in
       try start(stopped, in: execution)
@@ -33,18 +32,10 @@ struct StartCommand: ChangingCommand {
         throw Failure("broker \(missing.joined(by: ", ")) has no instance. Run \(context.script) launch.")
       }
       try HealthWait(in: execution).run { try dns?.apply(in: execution) }
-      try execution.verify(.start) {
+      try execution.verify {
         try problemWithSupervision(in: execution) ?? problemWithBrokers(in: execution.inventory)
       }
-      for broker in context.cluster.brokers {
-        let volumes: [EBSVolume] = execution.inventory.dataVolumes(of: broker)
-        // AWS Backup can copy a volume with its tags.
-        if volumes.count > 1 {
-          throw Failure(
-            "broker \(broker) has more than one data volume: \(volumes.map(\.id).joined(by: " ")). Remove the tag \(Tag.brokerKey) from the wrong ones."
-          )
-        }
-      }
+      try context.checkIsUnambiguous(execution.inventory)
       context.console.print("All brokers are up.")
     }
   }

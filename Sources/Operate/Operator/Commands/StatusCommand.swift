@@ -95,7 +95,7 @@ struct StatusCommand: Command {
   /// The user finalizes a KRaft upgrade on a node, so only Kafka knows whether that is done.
   private func noteOnFinalization(askingOn instance: Instance, in context: Context) throws -> String? {
     let cluster: ClusterDescription = context.cluster
-    if let stage: ClusterDescription.Stage = cluster.stage, !context.history.hasRecorded(.stage(stage.number, "done")) {
+    if let stage: ClusterDescription.Stage = cluster.stage, !context.history.hasRecorded(.stage(stage.number, .done)) {
       return nil
     }
     if cluster.dataVolume.requirements.bytewise.contains("/protocol:") {

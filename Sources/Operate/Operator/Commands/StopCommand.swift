@@ -53,7 +53,7 @@ struct StopCommand: ChangingCommand {
       }
       try context.aws.stop(ids, under: execution.plan)
       try context.aws.waitUntilStopped(ids)
-      try execution.verify(.stop) { problem(withStopping: ids, in: execution.inventory) }
+      try execution.verify { problem(withStopping: ids, in: execution.inventory) }
       context.console.print(
         "Stopped \(cluster.name). Its volumes and other resources are still billed\(cluster.costWhileStopped.map { ": \($0)" } ?? "")."
       )
@@ -70,7 +70,7 @@ struct StopCommand: ChangingCommand {
     context.console.log(
       "A broker did not stop, and may need log recovery at its next start. If you cancel now, run \(context.script) start."
     )
-    try context.confirm(Plan.Question("Stop the instances anyway?", acceptsOption: false))
+    try context.confirm(Plan.Question("Stop the instances anyway?", answeredBy: nil))
   }
 
   private func problem(withStopping ids: [ID<Instance>], in inventory: Inventory) -> String? {

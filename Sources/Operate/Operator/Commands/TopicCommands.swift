@@ -36,13 +36,13 @@ struct ApplyTopicsCommand: ChangingCommand {
       )
       let added: [TopicChange] = current.filter { !($0.isRisky ? risks : goals).contains($0.goal) }
       for change in added { context.console.log("Added to the plan: \(change)") }
-      if added.contains(where: \.isRisky) { try context.confirm(Plan.Question(Self.question, acceptsOption: false)) }
+      if added.contains(where: \.isRisky) { try context.confirm(Plan.Question(Self.question, answeredBy: nil)) }
       try apply(current, in: execution)
       if current.contains(where: \.isImpossible) {
         throw Failure("Kafka cannot remove partitions. Set the current partition count in the profile, and render.")
       }
       if !current.isEmpty {
-        try execution.verify(.topics) {
+        try execution.verify {
           let left: [TopicChange] = try changes(in: execution.inventory, context: context)
           return left.isEmpty ? nil : "these topic changes have not taken effect: \(left.joined(by: ", "))"
         }

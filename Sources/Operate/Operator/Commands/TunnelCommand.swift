@@ -6,8 +6,6 @@ import Text
 struct TunnelCommand: Command {
   /// AWS supports no older one (Systems Manager user guide, "Session Manager plugin latest version and release history").
   private static let oldestPlugin: [Int] = [1, 2, 764]
-  private static let pluginPage: String =
-    "https://docs.aws.amazon.com/systems-manager/latest/userguide/session-manager-working-with-install-plugin.html"
 
   /// Nil for the cluster's first user.
   let user: String?
@@ -76,18 +74,14 @@ struct TunnelCommand: Command {
   }
 
   private func checkPlugin(_ effects: Effects) throws {
-    let version: String
-    do {
-      version =
-        String(decoding: try effects.output(of: "session-manager-plugin", ["--version"]), as: UTF8.self).lastLine
-    } catch  where error is FileError || error is Failure {
-      throw Failure("the tunnel needs the Session Manager plugin. Install it: \(Self.pluginPage)")
+    guard let version: String = try SessionPlugin.version(in: effects) else {
+      throw Failure("the tunnel needs the Session Manager plugin. Install it: \(SessionPlugin.page)")
     }
     guard version.bytewise.split(separator: ".").compactMap({ Int($0) }).lexicographicallyPrecedes(Self.oldestPlugin)
     else { return }
     throw Failure(
       "the tunnel needs version \(Self.oldestPlugin.joined(by: ".")) or later of the Session Manager plugin, but you have \(version). "
-        + "Upgrade it: \(Self.pluginPage)"
+        + "Upgrade it: \(SessionPlugin.page)"
     )
   }
 

@@ -17,9 +17,11 @@ struct UploadBundleCommand: Command {
       var plan: Plan = Plan()
       try bundle.addUpload(to: &plan)
       let records: Records = Records(inventory: try context.inventory(), history: context.history)
-      guard let execution: Execution = try Execution(approving: plan, for: records, in: context) else { return }
+      guard let execution: Execution = try Execution(approving: plan, for: records, in: context, isLaunch: false) else {
+        return
+      }
       let parts: [String] = try bundle.upload()
-      try execution.verify(.uploadBundle) { try bundle.problem(withParts: parts) }
+      try execution.verify { try bundle.problem(withParts: parts) }
       context.console.print("Uploaded bundle.sh to \(bundle.path).")
     }
     return 0

@@ -101,12 +101,23 @@ struct Inventory: Sendable {
   /// The Auto Scaling groups of the instances.
   var groups: [String] { Set(members.compactMap(\.instance.autoScalingGroup)).sorted() }
   var running: [Member] { members.filter(\.isRunning) }
-  var brokersWithoutInstance: [Int] { cluster.brokers.filter { members(of: $0).isEmpty } }
+  var brokersWithoutInstance: [Int] { nodesWithoutInstance.map(\.broker) }
+  var nodesWithoutInstance: [ClusterDescription.Node] { cluster.nodes.filter { members(of: $0.broker).isEmpty } }
   var brokersWithoutVolume: [Int] { cluster.brokers.filter { dataVolumes(of: $0).isEmpty } }
+  /// The brokers that have a data volume or an instance.
+  var presentBrokers: [Int] { cluster.brokers.filter { !dataVolumes(of: $0).isEmpty || !members(of: $0).isEmpty } }
   var isStopped: Bool { members.contains(where: \.instance.isMarkedAsStopped) }
 
   /// The Availability Zone that the broker's instance must be in, if it is known.
   func dataZone(of broker: Int) -> String? { dataVolumes(of: broker).first?.zone ?? cluster.node(broker)?.zone }
+
+  /// The instances that have no data volume, and are in a zone where no broker lacks an instance.
+  var strayMembers: [Member] {
+    let zones: [String] = brokersWithoutInstance.compactMap(dataZone)
+    return members(of: nil).filter { $0.disk == nil && !zones.contains($0.instance.zone) }
+  }
+
+  func hasAddress(_ address: String) -> Bool { members.contains { $0.instance.privateAddress == address } }
 
   /// The backup whose restore was interrupted after it had set the data volumes aside.
   var pendingRestore: String? {

@@ -15,8 +15,10 @@ extension Tagged {
 }
 
 extension Snapshot {
+  static let finalKey: String = "kafka-final"
+
   /// The name of its backup, if a command has taken it.
-  var finalTime: String? { tags?["kafka-final"] }
+  var finalTime: String? { tags?[Self.finalKey] }
   /// `before/NAME` or `after/NAME`, if `roll` took it around a stage.
   var stage: String? { tags?["kafka-stage"] }
 }
@@ -49,6 +51,20 @@ struct RestoreTag: Sendable {
 
 extension ClusterDescription {
   var nameTag: (key: String, value: String) { (Tag.clusterKey, name) }
+
+  var securityGroupName: String { "kafka-\(name)" }
+  /// Only the instances of a shared launch template need no tag that says which broker they are.
+  var hasSharedTemplate: Bool { dataVolume.givesIdentity && nodes.count > 1 }
+  /// The first node of each launch template.
+  var templateNodes: [Node] { nodes.uniqued(by: \.directory) }
+
+  /// Whether the directory has held such files before.
+  func hadFiles(hashed hash: String) -> Bool { " \(earlierHashes) ".bytewise.contains(" \(hash) ") }
+
+  /// These tags, followed by those of all of the cluster's resources.
+  func tags(after own: [(key: String, value: String?)]) -> [(key: String, value: String)] {
+    own.compactMap { key, value in value.map { (key, $0) } } + resources.tags.map { ($0.first ?? "", $0.last ?? "") }
+  }
 
   /// A resource with the cluster's name may be that of a namesake.
   func hasSameID(as resource: some Tagged) -> Bool { resource.clusterID == id }

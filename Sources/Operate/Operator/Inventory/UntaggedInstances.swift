@@ -23,7 +23,7 @@ struct UntaggedSearch {
   private var cluster: ClusterDescription { context.cluster }
 
   func run() throws -> [UntaggedInstance] {
-    guard cluster.launch.mayBePasted, !inventory.brokersWithoutInstance.isEmpty else { return [] }
+    guard cluster.launch.usesAWSCLI || cluster.launch.mayLackTags else { return [] }
     let candidates: [Instance] = try candidates()
     if candidates.isEmpty { return [] }
     context.console.log(
@@ -58,7 +58,8 @@ struct UntaggedSearch {
     )
     let nearby: Set<ID<Instance>> = Set(instancesNearBrokers(among: others).map(\.id))
     return others.filter {
-      $0.clusterName == cluster.name || $0.securityGroupNames.contains(where: ["kafka-\(cluster.name)"].contains)
+      $0.clusterName == cluster.name
+        || $0.securityGroupNames.contains(where: cluster.securityGroupName.bytewise.elementsEqual)
         || templates.contains($0.launchTemplate) || names.contains($0.autoScalingGroup) || nearby.contains($0.id)
     }.sorted { $0.id < $1.id }
   }

@@ -1,5 +1,6 @@
 import AWS
 import Bootstrap
+import Operations
 import State
 import Text
 
@@ -7,20 +8,59 @@ import Text
 struct UserData: Sendable {
   private static let header: String = "# kafka-cloud-init: "
 
-  private let text: String
+  /// The EC2 console encodes user-data.gz.base64 again, unless its checkbox is selected.
+  enum SecondEncoding {
+    case ofOneLine
+    /// Where cloud-init removes a second encoding, it gives up at a line break (maybe_b64decode in its util.py).
+    case withLineBreak
+  }
 
-  init(_ text: String) { self.text = text }
+  private let text: String
+  private(set) var secondEncoding: SecondEncoding?
+
+  init(_ text: String) { self.text = text.bytewise.replacing("\r", with: "") }
 
   init(base64: String) {
-    var bytes: [UInt8] = decodedBase64(Array(base64.utf8)) ?? []
-    // The EC2 console encodes user-data.gz.base64 again, unless its checkbox is selected.
-    if bytes.starts(with: "H4sI".utf8) { bytes = decodedBase64(bytes) ?? [] }
+    let once: [UInt8] = decodedBase64(Array(base64.utf8)) ?? []
+    let isEncoded: Bool = once.starts(with: "H4sI".utf8)
+    let bytes: [UInt8] = isEncoded ? decodedBase64(once) ?? [] : once
     self.init(String(decoding: gunzipped(bytes) ?? bytes, as: UTF8.self))
+    if isEncoded { secondEncoding = once.lines.count > 1 ? .withLineBreak : .ofOneLine }
+  }
+
+  func hasSameText(as other: UserData) -> Bool {
+    text.withoutFinalLineBreaks.bytewise.elementsEqual(other.text.withoutFinalLineBreaks)
+  }
+
+  /// Whether any version of this program has written it, for any cluster.
+  var isGenerated: Bool { text.lines.contains { $0.bytewise.hasPrefix(Self.header) } }
+
+  /// The hash of all that only a new instance can change; nil if the header has none.
+  var launchHash: String? {
+    text.lines.dropFirst().first?.bytewise.split(separator: ", launch ").dropFirst().last.map(String.init)
+  }
+
+  /// Whether an instance of this type needs no replacement to be the broker of the rendered files.
+  func isCurrent(for broker: Int, of cluster: ClusterDescription, onType type: String) -> Bool {
+    let hashes: [String] =
+      launchHash.map { [$0] } ?? [
+        AcceptedHashes.missingHash,
+        AcceptedHashes.launchHash(ofUnmarked: Array("\(text.withoutFinalLineBreaks)\n".utf8), instanceType: type),
+      ]
+    return hashes.contains { " \(cluster.launchHashes) ".bytewise.contains(" \(broker):\($0) ") }
+  }
+
+  /// Whether the boot calls AWS, or pulls an image from Amazon ECR.
+  var needsRoleToBoot: Bool {
+    let steps: String = "STEPS='packages (bundle|.*(claim|route53)) "
+    return lines.contains(
+      where: Pattern("^ *(\(steps)|AUTHORITY_PARAMETER='|(image: |COMPOSE_IMAGE=).*[.]dkr[.-]ecr)").matches
+    )
   }
 
   /// The lines as they would be if no file were encoded.
   private var lines: [String] {
-    text.bytewise.replacing("\r", with: "").bytewise.split(separator: "\n").flatMap { Lineage.plainText(of: $0).lines }
+    text.bytewise.split(separator: "\n").flatMap { Lineage.plainText(of: $0).lines }
   }
 
   /// What all forms of one user-data have in common.
@@ -63,6 +103,14 @@ struct UserData: Sendable {
 }
 
 extension Context {
+  /// Any AMI matches the latest one of an operating system.
+  func runsRenderedFiles(_ member: Member, as node: ClusterDescription.Node) throws -> Bool {
+    let rendered: TemplateData = try files.launchTemplate(of: node)
+    return try member.instance.type == rendered.instanceType
+      && (rendered.image?.bytewise.hasPrefix("ami-") != true || rendered.image == member.instance.imageID.description)
+      && userData(of: member.id).isCurrent(for: node.broker, of: cluster, onType: member.instance.type)
+  }
+
   func userData(of instance: ID<Instance>) throws -> UserData {
     UserData(base64: try aws.encodedUserData(of: instance))
   }

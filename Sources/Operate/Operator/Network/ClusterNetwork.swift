@@ -1,13 +1,18 @@
 import AWS
 import Operations
+import Platform
 import Text
 
 /// Finds the cluster's VPC and hosted zone.
-struct ClusterNetwork {
+struct ClusterNetwork: Sendable {
   private let records: Records
   private let context: Context
   /// Nil if a subnet, a security group or the default VPC decides.
   private(set) var chosenVPC: ID<VPC>?
+  /// No command changes these, so each is read once.
+  private let foundVPC: Once<ID<VPC>?> = Once()
+  private let vpcDetails: Once<VPC> = Once()
+  private let allSubnets: Once<[Subnet]> = Once()
 
   private var cluster: ClusterDescription { context.cluster }
 
@@ -27,19 +32,21 @@ struct ClusterNetwork {
 
   /// Nil if it would be the default VPC, and the region has none.
   func vpcIfAny() throws -> ID<VPC>? {
-    if let chosenVPC { return chosenVPC }
+    try chosenVPC ?? foundVPC.value(findVPC)
+  }
+
+  private func findVPC() throws -> ID<VPC>? {
     if let subnet: String = (cluster.nodes.compactMap(\.subnet) + records.history.subnets).first {
       return try context.aws.subnet(ID(subnet))?.vpcID
     }
     if !cluster.launch.tracksResources, let group: String = cluster.network.securityGroups.first {
-      return try context.aws.securityGroup(ID(group))?.vpcID
+      return try context.aws.securityGroups([ID(group)]).first?.vpcID
     }
     return try context.aws.defaultVPC()?.vpcID
   }
 
-  /// The VPC in which the host names must resolve.
-  func dnsVPC() throws -> ID<VPC> {
-    guard let vpc: ID<VPC> = try (records.recordedVPC == nil ? records.instanceVPCs.first : nil) ?? vpcIfAny() else {
+  func vpc() throws -> ID<VPC> {
+    guard let vpc: ID<VPC> = try vpcIfAny() else {
       throw Failure(
         "\(context.region) has no default VPC. Set network.vpc and network.subnets in the profile, and render again."
       )
@@ -47,50 +54,91 @@ struct ClusterNetwork {
     return vpc
   }
 
-  /// That VPC's private hosted zone for the domain of the host names.
-  func privateZone(of vpc: ID<VPC>) throws -> ID<HostedZone>? {
-    try cluster.dns.domain.flatMap { domain in
-      try explainingSharedVPC(vpc) { try context.aws.privateZone(for: domain, of: vpc, in: context.region) }
+  /// The details of the cluster's VPC, or of another.
+  func details(of other: ID<VPC>? = nil) throws -> VPC {
+    let id: ID<VPC> = try other ?? vpc()
+    func read() throws -> VPC {
+      guard let details: VPC = try context.aws.vpc(id) else { throw Failure("EC2 does not list \(id).") }
+      return details
     }
+    return try id == vpcIfAny() ? vpcDetails.value(read) : read()
   }
 
-  /// The zone of the host names; nil if there is none, or it may not be read.
-  func hostedZone() throws -> HostedZone? {
-    try (cluster.dns.existingZone.map(ID.init) ?? privateZone(of: dnsVPC())).flatMap(details)
+  func subnets() throws -> [Subnet] { try allSubnets.value { try context.aws.subnets(of: vpc()) } }
+
+  /// The VPC in which the host names must resolve.
+  func dnsVPC() throws -> ID<VPC> {
+    try (records.recordedVPC == nil && cluster.dns.existingZone == nil ? records.instanceVPCs.first : nil) ?? vpc()
   }
+
+  func privateZones() throws -> [HostedZone.Summary] {
+    try explainingSharedVPC { try context.aws.privateZones(of: $0, in: context.region) }
+  }
+
+  /// The zone of the host names: the user's, or else that VPC's private one for their domain.
+  func zoneID() throws -> ID<HostedZone>? {
+    try cluster.dns.existingZone.map(ID.init)
+      ?? cluster.dns.domain.flatMap { domain in try privateZones().first { $0.domain == domain }?.id }
+  }
+
+  /// Nil if there is no such zone, or it may not be read.
+  func hostedZone() throws -> HostedZone? { try zoneID().flatMap(details(ofZone:)) }
 
   /// Nil if the zone is gone, or may not be read.
-  func details(of zone: ID<HostedZone>) throws -> HostedZone? {
-    if case .known(let details) = try Lookup(tolerating: \.isDenial, { try context.aws.hostedZone(zone) }) {
-      details
-    } else {
-      nil
+  func details(ofZone zone: ID<HostedZone>) throws -> HostedZone? {
+    try ignoring(AWSClient.missingZone, "AccessDenied") { try context.aws.hostedZone(zone) }
+  }
+
+  /// Route 53 rejects a second private zone of that name in the VPC (ConflictingDomainExists).
+  func createZone(for domain: String, in execution: Execution) throws -> ID<HostedZone> {
+    let zone: ID<HostedZone> = try explainingSharedVPC { vpc in
+      try context.aws.createPrivateZone(
+        for: domain,
+        of: vpc,
+        in: context.region,
+        comment: records.zoneComment,
+        reference: "\(cluster.name)-\(Int(context.effects.clock.now))"
+      )
     }
+    try execution.remember([records.fact(.zone, zone)])
+    return zone
   }
 
   /// False if the host names are in a private hosted zone that this VPC lacks.
-  private func resolvesHostNames(in vpc: ID<VPC>) throws -> Bool {
-    guard cluster.dns.hasOwnZone || cluster.dns.existingZone != nil || cluster.dns.isWrittenByOperator,
-      let zone: HostedZone = try hostedZone()
-    else { return true }
+  func resolvesHostNames(in vpc: ID<VPC>) throws -> Bool {
+    guard cluster.dns.usesRoute53, let zone: HostedZone = try hostedZone() else { return true }
     return zone.vpcs.isEmpty || zone.vpcs.contains(vpc)
   }
 
+  static let sharedVPCAdvice: String =
+    "Only the owner of a shared VPC can associate a private hosted zone with it. Create the zone in a VPC of your own account, have "
+    + "the owner associate it, and set route53.zone_id (docs/cluster-sh.md)."
+
+  /// Makes a call for the VPC of the host names.
+  ///
   /// Route 53 rejects another account's VPC with InvalidVPCId (its API reference, CreateHostedZone).
-  func explainingSharedVPC<Value>(_ vpc: ID<VPC>, _ call: () throws -> Value) throws -> Value {
+  func explainingSharedVPC<Value>(_ call: (ID<VPC>) throws -> Value) throws -> Value {
+    let vpc: ID<VPC> = try dnsVPC()
     do {
-      return try call()
+      return try call(vpc)
     } catch let error as AWSError
       where ["InvalidVPCId", "NotAuthorizedException", "not owned"].contains(where: error.has)
     {
       throw AWSError(
-        message:
-          "\(error.message)\n\(vpc) may belong to another account. Only the owner of a shared VPC can associate a private hosted zone "
-          + "with it. Create the zone in a VPC of your own account, have the owner associate it, and set route53.zone_id (docs/cluster-sh.md).",
+        message: "\(error.message)\n\(vpc) may belong to another account. \(Self.sharedVPCAdvice)",
         status: error.status
       )
     }
   }
+}
+
+extension ClusterDescription.DNS {
+  var usesRoute53: Bool { hasOwnZone || existingZone != nil || isWrittenByOperator }
+}
+
+extension ClusterDescription {
+  /// The host names as Route 53 lists them.
+  var listedHosts: [String] { nodes.map { $0.host.lowercased() } }
 }
 
 extension DNSRecord {
@@ -113,7 +161,8 @@ extension Records {
     "\(zone.id)" != cluster.dns.existingZone && (zone.comment == zoneComment || hasRecorded(.zone, zone.id))
   }
 
-  func belongsToNeighbor(_ zone: HostedZone) -> Bool {
-    zone.comment?.bytewise.hasPrefix(Self.zoneCommentPrefix) == true && zone.comment != zoneComment
+  /// The other cluster that the zone was created for, if any.
+  func neighbor(owning zone: HostedZone) -> Substring? {
+    zone.comment == zoneComment ? nil : zone.comment?.removingPrefix(Self.zoneCommentPrefix)
   }
 }

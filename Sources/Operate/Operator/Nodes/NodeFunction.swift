@@ -33,11 +33,10 @@ struct NodeFunction: Sendable, Equatable {
   /// Prints a tar archive of a user's client settings for `servers`, unless the broker rejects them.
   static func packClientFiles(user: String, servers: String, of cluster: ClusterDescription) -> Self {
     let clients: ClusterDescription.Clients = cluster.clients
-    let port: String = String(
-      clients.bootstrapServers.reversed().prefix { $0.isASCII && $0.wholeNumberValue != nil }.reversed()
-    )
     return Self(
-      words: ["pack_client_files", user, clients.securityProtocol, clients.saslMechanism ?? "", servers, port],
+      words: [
+        "pack_client_files", user, clients.securityProtocol, clients.saslMechanism ?? "", servers, "\(clients.port)",
+      ],
       seconds: 120 + 15 * cluster.nodes.count,
       yieldsToPatience: false
     )
@@ -49,6 +48,11 @@ extension NodeFunction {
   static let checkCluster: Self = Self(words: ["check_cluster", "", ""])
 
   static func checkVoters(_ voters: [Int]) -> Self { Self(words: ["check_voters"] + voters.map(String.init)) }
+
+  /// Gives a leader to the partitions whose last in-sync replica was on one of these brokers; prints why not, if it fails.
+  static func electLeaders(without brokers: [Int]) -> Self {
+    Self(words: ["elect_leaders", brokers.joined(by: " ")], seconds: 300)
+  }
 
   static let checkCaughtUp: Self = Self(words: ["check_caught_up"], seconds: 900)
 

@@ -28,8 +28,8 @@ struct AccountEvidence: Evidence {
       let zone: HostedZone = try network.hostedZone(), !onlyInOwnZone || records.isOwn(zone)
     else { return false }
     let addresses: [DNSRecord] =
-      try ignoring("NoSuchHostedZone") { try context.aws.records(in: zone.id) }?.filter(\.isAddress) ?? []
-    let names: [String] = hosts.map { $0.lowercased() }
+      try ignoring(AWSClient.missingZone) { try context.aws.records(in: zone.id) }?.filter(\.isAddress) ?? []
+    let names: [String] = cluster.listedHosts
     if addresses.contains(where: { names.contains($0.host) && !$0.isPlaceholder }) { return true }
     return cluster.dns.hasOwnZone && addresses.filter(\.isPlaceholder).map(\.host) == ["*.\(cluster.dns.domain ?? "")"]
   }
@@ -49,7 +49,7 @@ struct AccountEvidence: Evidence {
 
   func hasSecurityGroup() throws -> Bool {
     guard cluster.network.createsSecurityGroup, let vpc: ID<VPC> = try network.vpcIfAny(),
-      let group: SecurityGroup = try context.aws.securityGroup(named: "kafka-\(cluster.name)", in: vpc)
+      let group: SecurityGroup = try context.aws.securityGroup(named: cluster.securityGroupName, in: vpc)
     else { return false }
     return group.clusterID == nil || group.clusterID == cluster.id
   }
@@ -57,7 +57,7 @@ struct AccountEvidence: Evidence {
   func hasOtherHosts(toleratingDenial: Bool) throws -> Bool {
     // Brokers that advertise their addresses have no host names in their user-data.
     guard let first: Member = inventory.members.first,
-      context.files.userData(of: cluster.nodes[0])?.mentions(anyOf: hosts) != false
+      try context.files.userData(of: cluster.nodes[0]).mentions(anyOf: hosts)
     else { return false }
     let read: () throws -> UserData = { try context.userData(of: first.id) }
     guard
@@ -85,10 +85,11 @@ struct AccountEvidence: Evidence {
   }
 
   func runsOwnUserData() throws -> Bool {
-    let known: [String] =
-      cluster.earlierHashes.bytewise.split(separator: " ").map(String.init)
-      + cluster.nodes.compactMap { context.files.userData(of: $0)?.hash }
-    return try inventory.members.contains { known.contains(try context.userData(of: $0.id).hash) }
+    let known: [String] = try cluster.templateNodes.map { try context.files.userData(of: $0).hash }
+    return try inventory.members.contains {
+      let hash: String = try context.userData(of: $0.id).hash
+      return known.contains(hash) || cluster.hadFiles(hashed: hash)
+    }
   }
 }
 

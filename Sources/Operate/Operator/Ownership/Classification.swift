@@ -31,7 +31,7 @@ protocol Evidence {
 /// In doubt it has run, and is somebody else's.
 ///
 /// This is a function of the inventory, the history and the evidence alone. `Needs` says what each command requires of it.
-struct Classification {
+struct Classification: Sendable {
   enum State {
     /// The history or AWS shows that an instance has run.
     case launched
@@ -154,11 +154,8 @@ extension Records {
       return [.launched(cluster.brokers)]
     }
     // People paste one broker after the other, and a launch can be interrupted.
-    let present: [Int] = cluster.brokers.filter {
-      !inventory.dataVolumes(of: $0).isEmpty || !inventory.members(of: $0).isEmpty
-    }
     let isDoubtful: Bool = try !inventory.brokersWithoutVolume.isEmpty && hasTracesOfLaunch(evidence)
-    return [.launched(present)] + (isDoubtful ? [.maybeLaunched(cluster.brokers)] : [])
+    return [.launched(inventory.presentBrokers)] + (isDoubtful ? [.maybeLaunched(cluster.brokers)] : [])
   }
 
   /// The profile may have added brokers since its volumes were prepared.

@@ -24,6 +24,11 @@ struct Records: Sendable {
     .resource(kind, id, inZone: zone?.description, of: cluster.name)
   }
 
+  /// Files without a stage count as one that is done.
+  func hasReached(_ progress: History.StageProgress) -> Bool {
+    cluster.stage.map { history.hasRecorded(.stage($0.number, progress)) } ?? true
+  }
+
   /// False for a history that began after the cluster.
   var isHistoryComplete: Bool { hasRecorded(.history, "complete") }
   var wasPreparedElsewhere: Bool { hasRecorded(.history, "found") }
@@ -32,8 +37,18 @@ struct Records: Sendable {
   /// Whether a deployment has tagged a data volume.
   var hasLaunchTag: Bool { inventory.dataVolumes.contains { $0.volume.requirements != nil } }
 
-  /// Whether a volume belongs to no broker, and was not left when the data was deleted.
-  var hasStrayVolumes: Bool { !Set(inventory.otherVolumes.map(\.id.description)).isSubset(of: recorded(.remnant)) }
+  /// The volumes that belong to no broker, except those that were left when the data was deleted.
+  var strayVolumes: [ID<EBSVolume>] { inventory.otherVolumes.map(\.id).filter { !hasRecorded(.remnant, $0) } }
+  var hasStrayVolumes: Bool { !strayVolumes.isEmpty }
+
+  /// The brokers that have run, or may have, and whose data volume is missing.
+  var brokersWithLostVolume: [Int] {
+    let known: Set<Int> = history.launchedBrokers.union(history.doubtfulBrokers)
+    return inventory.brokersWithoutVolume.filter { broker in
+      known.contains(broker)
+        && !inventory.members(of: broker).contains { $0.disk != nil || !cluster.dataVolume.isClaimed }
+    }
+  }
 
   var areAllVolumesRecorded: Bool {
     !inventory.volumeIDs.isEmpty && Set(inventory.volumeIDs.map(\.description)).isSubset(of: recorded(.volume))

@@ -1,4 +1,4 @@
-import Diagnostics
+import AWS
 import Text
 import YAML
 
@@ -8,9 +8,7 @@ struct ComposeFile {
 
   /// A file that can't be read shows nothing.
   init(_ text: String) {
-    var ignored: DiagnosticCollector = DiagnosticCollector()
-    let document: YAMLNode? = YAMLNode.parse(Source(name: "docker-compose.yml", text: text), into: &ignored)
-    services = document?.mapping?["services"]?.mapping ?? Mapping()
+    services = YAMLNode(parsing: text)?.mapping?["services"]?.mapping ?? Mapping()
   }
 
   private func setting(_ name: String) -> String? {

@@ -111,7 +111,7 @@ struct RunningStateCheck {
     }
     let (old, new): (String, String) = (state[.security] ?? "", rendered[.security] ?? "")
     draft.plan.add("No broker is running, so security changes all at once: \(old) → \(new).")
-    if old != "off" && new != "on" { draft.plan.add("Clients GET ACCESS without an ACL.") }
+    if old != "off" && new != "on" { draft.addRisk("Clients GET ACCESS without an ACL.") }
   }
 
   private func refusal(of state: Requirements, of subject: String) throws -> Failure {

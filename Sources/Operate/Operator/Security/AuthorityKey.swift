@@ -13,7 +13,7 @@ struct AuthorityKey {
   private let context: Context
 
   init(of authority: ClusterDescription.Authority, in context: Context) {
-    (name, isCreatedByOperator, self.context) = (authority.key, authority.createsKey, context)
+    (name, isCreatedByOperator, self.context) = (authority.key, context.cluster.resources.createsRoles, context)
   }
 
   var ownDescription: String { Self.descriptionPrefix + context.cluster.name }

@@ -17,9 +17,9 @@ struct AuthorityLoss {
   private var inventory: Inventory { draft.inventory }
   private var isLaunched: Bool { draft.classification.state == .launched }
 
-  /// Plans a question unless the cluster has certainly had no CA.
+  /// Returns whether the brokers certainly had a CA.
   ///
-  /// Returns whether the brokers certainly had one.
+  /// Plans a question if that is unknown, or if only the data and the clients remain.
   func plan() throws -> Bool {
     var (hadCA, silent): (Bool, [ID<Instance>]) = (
       !inventory.members.isEmpty && draft.records.history.hasRecorded(.authority), []
@@ -32,19 +32,18 @@ struct AuthorityLoss {
     }
     let doubt: String? =
       silent.isEmpty ? nil : "Could not check whether these instances already have a CA: \(silent.joined(by: " "))."
-    if hadCA {
-      draft.plan.add("The CA of the running brokers has been deleted.")
-      draft.plan.ask("Create a new CA? All nodes and clients must then switch to it.", acceptsOption: false)
-    } else if try mayDataDependOnCA(haveAllNodesAnswered: silent.isEmpty && !inventory.running.isEmpty) {
+    if hadCA { return true }
+    if try mayDataDependOnCA(haveAllNodesAnswered: silent.isEmpty && !inventory.running.isEmpty) {
       draft.plan.add(
         "\(context.cluster.name) may have run with a CA, but \(parameter) does not exist. With a new CA, all clients need new certificates "
           + "and passwords (docs/secure.md).\(doubt.map { " \($0)" } ?? "")"
       )
-      draft.plan.ask("Create a new CA?", acceptsOption: false)
+      let startsOver: Bool = try context.options.contains(.blankVolumes) && isWithoutData()
+      draft.plan.ask("Create a new CA?", answeredBy: startsOver ? .yes : nil)
     } else if let doubt {
       draft.plan.ask("\(doubt) Create a new one?")
     }
-    return hadCA
+    return false
   }
 
   private func mayDataDependOnCA(haveAllNodesAnswered: Bool) throws -> Bool {
@@ -59,6 +58,12 @@ struct AuthorityLoss {
       return security.contains { $0 == "on" || $0 == "plaintext-clients" } && !isFirstDeployment
     }
     return try !isFirstDeployment || hasSignaledStack()
+  }
+
+  /// Whether at most snapshots are left of the cluster.
+  private func isWithoutData() throws -> Bool {
+    try inventory.members.isEmpty && inventory.volumeIDs.isEmpty && !draft.records.hasStrayVolumes
+      && !AccountEvidence(records: draft.records, network: draft.network, context: context).hasUntaggedVolume()
   }
 
   /// Whether the cluster is exactly what this directory has prepared, and nothing proves that it has run.

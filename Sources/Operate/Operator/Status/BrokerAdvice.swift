@@ -98,7 +98,7 @@ struct BrokerAdvice {
       "Its instance lacks the cluster's tags. Add them as shown below"
     } else if survey.formerInstances.contains(where: { $0.broker == broker }) {
       "Its instance has no usable data volume, as shown below"
-    } else if !survey.strayMembers.isEmpty {
+    } else if !inventory.strayMembers.isEmpty {
       "It needs an instance in \(inventory.dataZone(of: broker) ?? "its zone"). Terminate the instance that is in the wrong zone, as shown below"
     } else if context.cluster.launch.needsOwnGroup {
       "Check the capacity and the activity history of your Auto Scaling group. If there is no group yet, run \(script) launch"
@@ -111,7 +111,7 @@ struct BrokerAdvice {
   private func onUnreachable(_ instance: Instance, of broker: Int, error: String) throws -> [String] {
     let cause: String = "Neither Systems Manager nor SSH can reach it: \(error)"
     let access: String =
-      (instance.hasRole
+      (instance.profile != nil
         ? "Check that its IAM role allows Systems Manager and that it has outbound internet access"
         : "It has no IAM role: attach one that allows Systems Manager, or open port 22")
       + ". Then run \(script) status again"

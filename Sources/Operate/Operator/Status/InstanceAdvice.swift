@@ -34,7 +34,7 @@ struct InstanceAdvice {
     try survey.unclaimedMembers.flatMap { member -> [String] in
       let zone: String = member.instance.zone
       var details: [String] = try brokerAdvice.bootError(of: member.id)
-      if survey.strayMembers.contains(where: { $0.id == member.id }) {
+      if survey.inventory.strayMembers.contains(where: { $0.id == member.id }) {
         details.append(
           "No data volume in \(zone) needs an instance. Check that the Auto Scaling group has a subnet in each volume's zone, "
             + "then run: \(termination(of: member.id))"
@@ -54,10 +54,7 @@ struct InstanceAdvice {
       + (groups.isEmpty ? [] : ["Their Auto Scaling group is \(groups.joined(separator: " "))."])
       + onTagging(
         survey.untagged.map {
-          (
-            broker: $0.broker?.description, instance: "\($0.instance.id)",
-            volume: $0.instance.volume(at: cluster.dataVolume.device)?.description
-          )
+          taggingCommand(for: $0.instance.id, of: $0.broker, volume: $0.instance.volume(at: cluster.dataVolume.device))
         }
       )
   }
@@ -72,7 +69,7 @@ struct InstanceAdvice {
     }
     if survey.inventory.foreign.isEmpty { return [] }
     return ["If these instances are yours, they lack the cluster's ID: \(survey.inventory.foreign.joined(by: " "))"]
-      + onTagging([(broker: nil, instance: "INSTANCE", volume: "VOLUME")])
+      + onTaggingAny
   }
 
   /// The instance of a broker that doesn't claim its volume belongs in no Auto Scaling group.
@@ -103,25 +100,35 @@ struct InstanceAdvice {
     }.flatMap(\.self)
   }
 
-  private func termination(of instance: ID<Instance>) -> String {
+  func termination(of instance: ID<Instance>) -> String {
     "aws ec2 terminate-instances --region \(context.region) --instance-ids \(instance)"
   }
 
-  private func onTagging(_ resources: [(broker: String?, instance: String, volume: String?)]) -> [String] {
+  /// The command after which the data volume outlives this instance.
+  func keepingVolume(of instance: ID<Instance>) -> String {
+    "aws ec2 modify-instance-attribute --region \(context.region) --instance-id \(instance) "
+      + "--block-device-mappings 'DeviceName=\(context.cluster.dataVolume.device),Ebs={DeleteOnTermination=false}'"
+  }
+
+  /// For instances that can't be named.
+  var onTaggingAny: [String] { onTagging([taggingCommand(for: ID("INSTANCE"), of: nil, volume: ID("VOLUME"))]) }
+
+  private func onTagging(_ commands: [String]) -> [String] {
     [
       "If they are yours, add the tags to their launch template. Tag each instance and its data volume, then run this command again:"
+    ] + commands.map { "  \($0)" }
+  }
+
+  /// A volume that gives the identity has its tags before any instance, and a shared launch template has no broker.
+  func taggingCommand(for instance: ID<Instance>, of broker: Int?, volume: ID<EBSVolume>?) -> String {
+    let givesIdentity: Bool = cluster.dataVolume.givesIdentity
+    let brokerTag: String? =
+      cluster.hasSharedTemplate ? nil : (givesIdentity ? cluster.brokers[0] : broker)?.description ?? "BROKER"
+    let tags: [(String, String?)] = [
+      (Tag.clusterKey, cluster.name), (Tag.brokerKey, brokerTag), (Tag.clusterIDKey, cluster.id),
     ]
-      + resources.map { broker, instance, volume in
-        // A volume that gives the identity has its tags before any instance, and a shared launch template has no broker.
-        let givesIdentity: Bool = cluster.dataVolume.givesIdentity
-        let brokerTag: String? =
-          givesIdentity ? (cluster.brokers.count > 1 ? nil : "\(cluster.brokers[0])") : broker ?? "BROKER"
-        let tags: [(String, String?)] = [
-          (Tag.clusterKey, cluster.name), (Tag.brokerKey, brokerTag), (Tag.clusterIDKey, cluster.id),
-        ]
-        let ids: [String] = [instance, givesIdentity ? nil : volume].compactMap(\.self)
-        return "  aws ec2 create-tags --region \(context.region) --resources \(ids.joined(separator: " ")) --tags "
-          + tags.compactMap { key, value in value.map { "Key=\(key),Value=\($0)" } }.joined(separator: " ")
-      }
+    let ids: [String] = [instance.description, givesIdentity ? nil : volume?.description].compactMap(\.self)
+    return "aws ec2 create-tags --region \(context.region) --resources \(ids.joined(separator: " ")) --tags "
+      + tags.compactMap { key, value in value.map { "Key=\(key),Value=\($0)" } }.joined(separator: " ")
   }
 }

@@ -11,13 +11,14 @@ struct Survey: Sendable {
   let answers: [(member: Member, answer: NodeAnswer)]
 
   /// A survey that asks no node.
-  init(of inventory: Inventory, formerInstances: [FormerInstance] = []) {
-    (self.inventory, self.formerInstances, untagged, answers) = (inventory, formerInstances, [], [])
+  init(of inventory: Inventory, untagged: [UntaggedInstance] = [], formerInstances: [FormerInstance] = []) {
+    (self.inventory, self.formerInstances, self.untagged, answers) = (inventory, formerInstances, untagged, [])
   }
 
   init(of inventory: Inventory, in context: Context) throws {
     self.inventory = inventory
-    untagged = try UntaggedSearch(context: context, inventory: inventory).run()
+    untagged =
+      try inventory.brokersWithoutInstance.isEmpty ? [] : UntaggedSearch(context: context, inventory: inventory).run()
     formerInstances = try FormerInstance.all(in: inventory, from: context.aws)
     let asked: [(member: Member, broker: Int)] = inventory.running.compactMap { member in
       member.broker.flatMap(context.cluster.node).map { (member, $0.broker) }
@@ -43,12 +44,6 @@ struct Survey: Sendable {
   /// The instances that have no broker yet, and may still get one.
   var unclaimedMembers: [Member] {
     inventory.members(of: nil).filter { member in !formerInstances.contains { $0.id == member.id } }
-  }
-
-  /// The instances that have no data volume, and are in a zone where no broker lacks an instance.
-  var strayMembers: [Member] {
-    let zones: [String] = inventory.brokersWithoutInstance.compactMap(inventory.dataZone)
-    return inventory.members(of: nil).filter { $0.disk == nil && !zones.contains($0.instance.zone) }
   }
 
   func condition(of broker: Int) -> BrokerCondition {

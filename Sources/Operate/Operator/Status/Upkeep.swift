@@ -1,5 +1,4 @@
 import AWS
-import Catalog
 import Operations
 import Platform
 
@@ -27,7 +26,7 @@ struct Upkeep: Sendable {
   /// Reads all that it needs at the same time.
   func messages() throws -> [Messages] {
     let checks: [@Sendable () throws -> Messages] =
-      (cluster.dataVolume.backupTag.map { tag in [{ onBackupTags(tag) }, { try onBackupPolicy(tag) }, onNewestBackup] }
+      (cluster.dataVolume.backupTag.map { tag in [{ onBackupTags(tag) }, onBackupPolicy, onNewestBackup] }
         ?? [])
       + (cluster.launch.imageNames.isEmpty ? [] : [onImage])
     return try checks.concurrentMap { try $0() }
@@ -41,12 +40,12 @@ struct Upkeep: Sendable {
     )
   }
 
-  private func onBackupPolicy(_ tag: String) throws -> Messages {
-    switch try Lookup({ try context.aws.attempting(times: 2).lifecyclePolicies(targeting: (Tag.backupKey, tag)) }) {
+  @Sendable private func onBackupPolicy() throws -> Messages {
+    switch try Lookup({ try context.backupPolicies(of: cluster.name) }) {
     case .unknown(let error):
       return Messages(errors: [error.message, "Note: could not check the backup policy. The error is shown above."])
     case .known(let policies):
-      guard let policy: LifecyclePolicy = policies.first(where: isOwn) else {
+      guard let policy: LifecyclePolicy = policies.first else {
         let launch: String = "\(context.script) launch"
         let fix: String =
           cluster.launch.tracksResources
@@ -60,12 +59,6 @@ struct Upkeep: Sendable {
           + "aws dlm update-lifecycle-policy --region \(context.region) --policy-id \(policy.policyID) --state ENABLED"
       ])
     }
-  }
-
-  /// The oldest policies have no tag.
-  private func isOwn(_ policy: LifecyclePolicy) -> Bool {
-    policy.tags?[Tag.clusterKey].map { $0 == cluster.name }
-      ?? (policy.description == "Daily snapshots of the Kafka cluster \(cluster.name)")
   }
 
   @Sendable private func onNewestBackup() throws -> Messages {

@@ -18,11 +18,15 @@ extension AcceptedHashes {
       guard let type = facts["launch_template.InstanceType"]?.scalar?.text,
         let userData = read("broker-\(id)/user-data.yaml") ?? read("brokers/user-data.yaml")
       else { continue }
-      let text: String =
-        "\(type)\n" + lines(ofUserData: userData).filter { !$0.isUpdatable }.map { "\($0.text)\n" }.joined()
-      manifest.nodes[id]?[key] = .string("old-\(text.sha256.prefix(8))")
+      manifest.nodes[id]?[key] = .string(launchHash(ofUnmarked: userData, instanceType: type))
     }
     return manifest
+  }
+
+  /// Stands in for the hash that the header of the user-data lacks.
+  package static func launchHash(ofUnmarked userData: [UInt8], instanceType: String) -> String {
+    let kept: [String] = lines(ofUserData: userData).filter { !$0.isUpdatable }.map { "\($0.text)\n" }
+    return "old-\("\(instanceType)\n\(kept.joined())".sha256.prefix(8))"
   }
 
   /// Splits user-data into lines, and marks those of the files that a restart can update.

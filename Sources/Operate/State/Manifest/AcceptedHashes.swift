@@ -30,7 +30,7 @@ package struct AcceptedHashes: Sendable {
       if text.bytewise.hasSuffix("\"\(historyKey)\": [") { historyEnd = text.prefix(before: "\"") + "]" }
       return !text.bytewise.hasPrefix("ACCEPTED_HASHES=") && !text.bytewise.hasPrefix("EARLIER_USER_DATA=")
         && !text.bytewise.contains("\"\(prefix)") && !text.bytewise.hasPrefix("  \"\(Lineage.userDataKey)")
-        && !text.bytewise.hasPrefix(#"  "earlierHashes""#)
+        && !text.bytewise.hasPrefix(#"  "earlierHashes""#) && !text.bytewise.hasPrefix(#"  "launchHashes""#)
     }
     return Array(others.joined(separator: [UInt8(ascii: "\n")]))
   }
@@ -42,7 +42,7 @@ package struct AcceptedHashes: Sendable {
   /// The placeholder for an instance whose user-data contains no hash.
   ///
   /// Earlier versions of this program didn't write one.
-  private static let missingHash = "none"
+  package static let missingHash: String = "none"
 
   private var parts: [Kind: [String]]
 

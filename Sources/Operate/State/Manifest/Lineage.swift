@@ -25,7 +25,7 @@ package struct Lineage: Sendable {
   private static let hashedNodeCount: Int = 2
   private static let maxHashCount: Int = 80
   /// Stands for unknown hashes in `earlierHashes`, until the next change; older-files.sh reads it.
-  private static let gap: String = "unrecorded"
+  package static let gap: String = "unrecorded"
   private static let requirementsKey: String = "requires"
   private static let predecessorsKey: String = "deploys_over"
   static let userDataKey: String = "earlier_user_data"
@@ -128,12 +128,13 @@ package struct Lineage: Sendable {
   }
 
   private static func hashes(of files: Files) -> [String] {
-    // Each character outside ASCII becomes a question mark, as in `hash_template` of older-files.sh.
-    let template: [UInt8]? = files.template?.filter { !UTF8.isContinuation($0) }.map {
-      $0 < 0x80 ? $0 : UInt8(ascii: "?")
-    }
-    return files.userData.prefix(hashedNodeCount).map(hash)
-      + [files.composeFile, template].compactMap { $0.map(AcceptedHashes.hash) }
+    files.userData.prefix(hashedNodeCount).map(hash(ofUserData:))
+      + [files.composeFile.map(AcceptedHashes.hash), files.template.map(hash(ofTemplate:))].compactMap(\.self)
+  }
+
+  /// GetTemplate returns a question mark for each character outside ASCII (aws-cloudformation/cloudformation-coverage-roadmap#814).
+  package static func hash(ofTemplate template: [UInt8]) -> String {
+    AcceptedHashes.hash(of: template.filter { !UTF8.isContinuation($0) }.map { $0 < 0x80 ? $0 : UInt8(ascii: "?") })
   }
 
   /// Hashes the header, the bundle's name and the files that a restart can update, as `hash_user_data` in rendered.sh does.

@@ -2,18 +2,24 @@
 # Without a permissions boundary, all clusters of the account share BACKUP_ROLE.
 # The policy that the plan has found. AWS may omit a new policy from a later listing.
 planned_policy=''
+# The days that a policy keeps its snapshots; null if somebody has given it other rules, which may keep them longer.
+days_query='PolicyDetails.[Schedules][?length(@) == `1`][] | [?RetainRule.IntervalUnit == `"DAYS"` && !CrossRegionCopyRules] | [0].RetainRule.Interval'
 
 plan_backup() {
   local policy deployed wanted=$'State: ENABLED\nDays: '$BACKUP_DAYS
   local -x AWS_MAX_ATTEMPTS=2
   if [ -z "$BACKUP_TAG" ]; then plan_backup_removal; return; fi
   if policy=$(find_backup_policy 2> /dev/null | grep .) && deployed=$(aws dlm get-lifecycle-policy --policy-id "$policy" --output json \
-    --query 'Policy.{State: State, Days: PolicyDetails.Schedules[0].RetainRule.Interval}' 2> /dev/null); then
+    --query "Policy.{State: State, Days: $days_query}" 2> /dev/null); then
     planned_policy=$policy
     if [ "$BOUNDARY$(list_changes "$deployed" "$wanted")" ]; then
       plan_change "Set the backup policy $policy to the profile's schedule" "$deployed" "$wanted"
     fi
     plan_backup_days "$(sed -n 's/.*"Days": \([0-9][0-9]*\).*/\1/p' <<< "$deployed")"
+    if [[ $deployed = *'"Days": null'* ]]; then
+      plan_risk "DELETE backups after $BACKUP_DAYS days instead of following the policy's edited rules."
+      plan_deletion_question
+    fi
     plan_dependent_backups "Its backups follow the same schedule."
   else
     plan_step "Create or update the backup policy in Data Lifecycle Manager, and the role $BACKUP_ROLE if it is missing."
@@ -73,7 +79,7 @@ update_backup_policy() {
 # check_retention_kept POLICY: the plan could not read this policy, so it has not asked whether backups may expire sooner.
 check_retention_kept() {
   local days
-  days=$(aws dlm get-lifecycle-policy --policy-id "$1" --query 'Policy.PolicyDetails.Schedules[0].RetainRule.Interval') || return
+  days=$(aws dlm get-lifecycle-policy --policy-id "$1" --query "Policy.$days_query") || return
   [ "$days" = "$BACKUP_DAYS" ] || { log "the plan could not read $1, so its retention was not changed. Try again." && return 1; }
 }
 

@@ -24,9 +24,7 @@ plan_backup_tags() {
 
 # Reports the error that make_backup has postponed. A command calls this before it reports success.
 check_backup_policy() {
-  local command=launch
-  if [ "$name" = prepare ]; then command=prepare; fi
-  [ -z "$backup_error" ] || fail "the backup policy could not be set up, but all else is done. Fix this error, then run $self $command: $backup_error"
+  [ -z "$backup_error" ] || fail "the backup policy could not be set up, but all else is done. Fix this error, then run $self launch: $backup_error"
 }
 
 update_backup_tags() {

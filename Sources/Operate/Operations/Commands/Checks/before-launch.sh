@@ -136,7 +136,7 @@ check_hosted_zone() {
       echo "warning: $host already resolves to $address. If another cluster uses that name, change nodes.host."
     elif is_reserved_by_other "$host"; then
       # Where the plan reserves the host names, it asks about this one.
-      { [[ $name = prepare || $NEEDS_OWN_GROUP ]] && may_be_own_reservation; } || echo "error: $(describe_reservation "$host")"
+      { [ "$NEEDS_OWN_GROUP" ] && may_be_own_reservation; } || echo "error: $(describe_reservation "$host")"
     fi
   done
 }

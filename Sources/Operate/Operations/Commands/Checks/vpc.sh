@@ -1,5 +1,4 @@
 # Looks up the VPC, its subnets and its CIDR blocks.
-PROFILE_VPC=$VPC
 
 # Sets VPC if the profile does not decide it. The cluster keeps to its recorded VPC, unless all its instances can work in another.
 choose_vpc() {

@@ -10,7 +10,6 @@
 COMMAND_NEEDS='
 launch     own,found         pasted,similar  no   no   checked  added  yes
 roll       own,found         pasted,similar  no   no   checked  added  yes
-prepare    own,found,pasted  similar,unused  no   no   checked  -      no
 relocate   own,found         pasted,similar  no   no   checked  -      yes
 replace    own,found         pasted,similar  no   no   checked  -      yes
 restore    own,found         -               no   yes  -        -      yes

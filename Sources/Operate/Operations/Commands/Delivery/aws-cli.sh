@@ -58,6 +58,24 @@ make_launch_resources() {
   if [[ $INSTANCE_PROFILE && -z $INSTANCES ]]; then print_required_access >&2; fi
 }
 
+# The script changes neither a role nor a security group of the user's own.
+print_required_access() {
+  local source ports policy
+  if [ "$SECURITY_GROUPS" ]; then
+    echo "Your security groups ($SECURITY_GROUPS) must allow these inbound TCP ports:"
+    grep . <<< "$INGRESS" | while read -r source ports; do
+      source=${source/vpc/the VPC}
+      source=${source/admitted/your applications}
+      echo "  ${ports// /, } from ${source/nodes/the nodes}"
+    done
+  fi
+  for policy in ${INSTANCE_PROFILE:+iam/policy*.json iam/session.json}; do
+    if [ ! -e "$policy" ]; then continue; fi
+    echo "Add ${self%/*}/$policy to the role of your instance profile $INSTANCE_PROFILE, with $ACCOUNT in place of any" \
+      "ACCOUNT${PRIVATE_ZONE:+, and $dns_zone in place of ZONE}."
+  done
+}
+
 # Plans what a launch template and its user-data refer to.
 plan_prerequisites() {
   plan_hosted_zone

@@ -8,10 +8,6 @@ prepare_restore() { :; }
 check_network() { :; }
 verify_destroy() { :; }
 
-## prepare [--dry-run]
-##   Only for pasted user-data. This cluster's stack or module creates everything.
-run_prepare() { fail "this cluster's stack or module creates all resources: run $self launch. To paste instead, list launch-template first in delivery."; }
-
 # A stack or Terraform module deletes the Auto Scaling group of a broker that is no longer in the profile.
 plan_removed_brokers() {
   local broker instance

@@ -47,11 +47,8 @@ advise_on_clients() { if [ "$ADMISSION_ADVICE" ]; then log "$ADMISSION_ADVICE Th
 plan_launch_checks() {
   check_id_unused
   check_stage_prepared
-  # Unless nodes claim their volumes, only a new instance creates one.
-  if [[ $name = launch || ($CLAIMS && $(brokers_without_volume)) ]] || is_new_cluster; then
-    plan_beside_untagged
-    plan_lost_volumes
-  fi
+  plan_beside_untagged
+  plan_lost_volumes
   has_volumes_or_instances || skip_stage
   check_public_addresses "$BROKERS"
   # Untagged instances would count twice against the quota.

@@ -39,10 +39,3 @@ remove_bundles() {
   local parameter
   for parameter in ${BUNDLE_PATH:+$(planned_ids delete "$BUNDLE_PATH/")}; do ignore_error ParameterNotFound delete_parameter "$parameter"; done
 }
-
-is_bundle_uploaded() {
-  local names
-  names=$(list_bundles) || exit
-  (($(grep -cF "$(bundle_name)-" <<< "$names") >= $(bundle_parts | grep -c .))) ||
-    unmet "Parameter Store does not list all parts of $(bundle_name)"
-}

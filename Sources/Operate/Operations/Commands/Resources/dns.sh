@@ -27,7 +27,7 @@ plan_dns() {
     host=$(node "$broker" host)
     old=${dns_zone:+$(dns_record "$host")}
     new=$(instances address "broker=$broker" "broker!=$1" | first)
-    if [[ ($new && $new = "$old") || (-z $new && $name = prepare) ]]; then continue; fi
+    if [[ $new && $new = "$old" ]]; then continue; fi
     plan_action overwrite "$host" "Set the DNS record $host: ${old:-none} → ${new:-the address of the new instance}."
     plan_takeover "$broker" "$old"
   done

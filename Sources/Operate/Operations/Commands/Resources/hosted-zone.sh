@@ -28,7 +28,7 @@ plan_hosted_zone() {
 
 needs_hosted_zone() {
   # The nodes' policy needs the ID of the cluster's own zone at every deployment.
-  if [[ $PRIVATE_ZONE || ($name = prepare && $HOSTED_ZONE$WRITES_DNS) ]]; then return; fi
+  if [ "$PRIVATE_ZONE" ]; then return; fi
   if [ "$HOSTED_ZONE" ]; then creates_pasted_group; else [ "$WRITES_DNS" ] && creates_private_zone; fi
 }
 

@@ -29,11 +29,7 @@ plan_lost_volumes() {
   if [ "$(stray_volumes)" ]; then log "These volumes have the cluster's tag, but belong to no broker: $(stray_volumes | xargs)"; fi
   if (($(nodes broker "broker=$lost" "broker=$VOTERS" | wc -l) * 2 < $(wc -w <<< "$VOTERS"))); then
     plan_blank_volumes "$lost"
-    if [[ $name = launch || $INSTANCES ]]; then
-      held=$lost
-    elif is_launched; then
-      fail "no other broker is running that could take over. Start the others first, or run $self launch. Then pass --blank-volumes."
-    fi
+    held=$lost
     return
   fi
   [ -z "$DYNAMIC_QUORUM" ] || fail "no data volume found for broker ${lost// /, }, so the controller quorum is lost and cannot be" \
@@ -52,13 +48,15 @@ plan_lost_volumes() {
 newest_snapshots() { load_snapshots && snapshots started,broker,id | sort -r | awk '!seen[$2]++ {print $3}' | xargs; }
 
 save_remaining_volumes() {
-  local time broker volume snapshot
+  local time broker volume snapshot started=''
   if [ -z "$remaining_volumes" ]; then return; fi
   time=$(now)
   while read -r broker volume; do
     snapshot=$(snapshot_volume "$broker" "$volume" "$time")
     log "Broker $broker: saving its data volume as snapshot $snapshot"
+    started="$started $snapshot"
   done <<< "$remaining_volumes"
+  wait_for_snapshots "$started" "no broker got a blank volume"
 }
 
 plan_blank_volumes() {
@@ -66,7 +64,7 @@ plan_blank_volumes() {
     "blank volume the broker replicates from the others. Records with no other replica are lost, unless $self restore lists a backup."
   plan_step "Give broker ${1// /, } a blank volume. Partitions whose last in-sync replica was on the lost volume get an unclean election."
   if keeps_unclean_elections; then
-    plan_step "Kafka 2.3 then keeps unclean elections on, so restart the other brokers, one at a time. prepare and --no-wait leave that to roll."
+    plan_step "Kafka 2.3 then keeps unclean elections on, so restart the other brokers, one at a time. --no-wait leaves that to roll."
   fi
   plan_question "Give broker ${1// /, } a blank volume?" --blank-volumes
 }

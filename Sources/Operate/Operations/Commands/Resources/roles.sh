@@ -1,13 +1,11 @@
 # Creates and deletes IAM roles.
-# The policy files whose roles the plan creates or updates.
-role_policies=''
-# Whether SESSION_ROLE exists or is planned. It lets the user log in to nodes that need no permissions. Only `prepare` creates it, because
+# Whether SESSION_ROLE exists. It lets the user log in to nodes that need no permissions. Only `prepare` creates it, because
 # the operator's policy of such a cluster allows no new role.
 has_session_role=''
 
 plan_session_role() {
   local existing
-  if [[ -z $SESSION_ROLE || ($name != prepare && $name != launch) ]]; then return; fi
+  if [[ -z $SESSION_ROLE || $name != launch ]]; then return; fi
   existing=$(session_role_region)
   # IAM may not show a role yet that `prepare` has just created.
   if [ -z "$existing" ] && has_only_prepared_here; then
@@ -16,16 +14,9 @@ plan_session_role() {
   fi
   if [ "$existing" = "$REGION" ]; then
     has_session_role=yes
-  elif [ "$INSTANCES" ]; then
-    return
-  elif [ "$name" = prepare ]; then
-    as_administrator NoSuchEntity aws iam get-role --role-name "$SESSION_ROLE"
-    role_policies=iam/session.json has_session_role=yes
-  else
+  elif [ -z "$INSTANCES" ]; then
     plan_step "The nodes get no IAM role, so this machine must reach them over SSH. To use Systems Manager instead, first run $self prepare."
   fi
-  # Without an ID, a role that exists may be that of another cluster of this name.
-  if [[ $name = prepare && $role_policies$CLUSTER_ID ]]; then remember "role $SESSION_ROLE"; fi
 }
 
 session_role_region() { if has_instance_profile "$SESSION_ROLE"; then region_of "$SESSION_ROLE"; fi; }
@@ -49,12 +40,11 @@ as_administrator() {
 # Sets `partition` and `has_new_role`.
 plan_roles() {
   local policy role deployed
-  role_policies=$ROLE_POLICIES
   plan_session_role
-  if [ -z "$role_policies" ]; then return; fi
+  if [ -z "$ROLE_POLICIES" ]; then return; fi
   partition=$(aws sts get-caller-identity --query Arn | cut -d : -f 2)
   [ "$partition" ] || fail "AWS did not report the ARN of your credentials. Run this command again."
-  for policy in $role_policies; do
+  for policy in $ROLE_POLICIES; do
     role=$(role_of "$policy")
     if has_role "$role"; then
       deployed=$(boot_policy "$role")
@@ -101,10 +91,10 @@ make_role() {
 # Creates an IAM role and instance profile for each policy file.
 make_roles() {
   local policy role arn
-  if [ -z "$role_policies" ]; then return; fi
-  for policy in $role_policies; do
+  if [ -z "$ROLE_POLICIES" ]; then return; fi
+  for policy in $ROLE_POLICIES; do
     role=$(role_of "$policy")
-    [ "$role" = "$SESSION_ROLE" ] || record_resource role "$role"
+    record_resource role "$role"
     make_role "$role" file://iam/trust.json
     aws iam put-role-policy --role-name "$role" --policy-name boot --policy-document "$(print_policy "$policy")"
     for arn in $POLICIES; do aws iam attach-role-policy --role-name "$role" --policy-arn "$arn"; done
@@ -119,7 +109,7 @@ print_policy() {
   sed "s/:\*:ACCOUNT:/:$REGION:ACCOUNT:/; s/:ACCOUNT:/:$ACCOUNT:/; s/arn:aws:/arn:$partition:/; s,hostedzone/ZONE\",hostedzone/${dns_zone:-ZONE}\"," "$1"
 }
 boot_policy() { or_empty NoSuchEntity aws iam get-role-policy --role-name "$1" --policy-name boot --query PolicyDocument --output json; }
-role_of() { if [ "$1" = iam/session.json ]; then echo "$SESSION_ROLE"; else basename "kafka-$CLUSTER${1#iam/policy}" .json; fi; }
+role_of() { basename "kafka-$CLUSTER${1#iam/policy}" .json; }
 
 # region_of ROLE: prints the region of the cluster that owns the role, `unrelated`, or nothing if there is no such role. Older roles have
 # the region only in their policy, or nowhere.

@@ -42,7 +42,7 @@ needs_ssh() {
   local running
   running=$(instances id state=running | xargs)
   # An instance that has just started is not online in Systems Manager yet.
-  if [[ $has_session_role && (-z $running || $name = prepare) ]]; then return 1; fi
+  if [[ $has_session_role && -z $running ]]; then return 1; fi
   if [ -z "$running" ]; then return; fi
   ! has_agent $running && { [ "${USE_SSH-}" ] || ! grep -qs AccessDenied "$scratch/${running%% *}.denied"; }
 }

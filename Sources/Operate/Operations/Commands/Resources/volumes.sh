@@ -25,8 +25,8 @@ make_volumes() {
   local broker
   load_volumes
   for broker in $(nodes broker "broker=$(volumes broker)"); do modify_volume "$broker" "$(volumes id "broker=$broker" | first)"; done
-  # Skip brokers whose start is delayed or that have an instance: they are not new, so a missing volume means lost data.
-  create_volumes "$(nodes broker "broker!=$held $(instances broker)")"
+  # A broker with an instance is not new, so it gets a blank volume only as planned. The held brokers get theirs later.
+  create_volumes "$(nodes broker "broker!=$held $(instances broker "broker!=$blank_brokers")")"
 }
 
 # create_volumes BROKERS: creates a blank volume for each listed broker that has no volume.

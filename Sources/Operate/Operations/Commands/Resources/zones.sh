@@ -55,7 +55,7 @@ resolves_host_names() {
 # Whether the plan creates a missing zone. Running brokers without one use other DNS records, which it would hide.
 creates_private_zone() {
   if [ "$PRIVATE_ZONE" ]; then return; fi
-  [[ $DOMAIN && -z $SHARED_DOMAIN$INSTANCES$UNTAGGED ]] && [[ $name = prepare || $(recorded zone) ]]
+  [[ $DOMAIN && -z $SHARED_DOMAIN$INSTANCES$UNTAGGED && $(recorded zone) ]]
 }
 
 # Route 53 rejects a second private zone of that name in the VPC (ConflictingDomainExists).

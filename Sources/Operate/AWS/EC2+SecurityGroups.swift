@@ -1,0 +1,123 @@
+import Text
+
+package struct SecurityGroup: Decodable, Sendable, Tagged {
+  /// Admits some sources to a range of ports.
+  package struct Permission: Decodable, Sendable {
+    fileprivate struct Member: Decodable {
+      let groupID: String
+    }
+
+    fileprivate struct PrefixList: Decodable {
+      let prefixListID: String
+    }
+
+    fileprivate struct Range: Decodable {
+      let cidrIp: String
+      let description: String?
+    }
+
+    fileprivate let ipProtocol: String
+    fileprivate let fromPort: Int?
+    fileprivate let toPort: Int?
+    fileprivate let userIdGroupPairs: [Member]?
+    fileprivate let prefixListIds: [PrefixList]?
+    fileprivate let ipRanges: [Range]?
+
+    package var namesAddresses: Bool { ipRanges?.isEmpty == false }
+
+    package func covers(port: Int) -> Bool { ipProtocol == "-1" || fromPort ?? .max <= port && port <= toPort ?? .min }
+  }
+
+  /// Admits one source to one TCP port.
+  package struct Rule: Sendable {
+    package let port: Int
+    /// A CIDR block, or the id of a security group or a prefix list.
+    package let source: String
+    package let description: String?
+
+    package init(port: Int, source: String, description: String? = nil) {
+      (self.port, self.source, self.description) = (port, source, description)
+    }
+  }
+
+  private enum CodingKeys: String, CodingKey {
+    case id = "groupID"
+    case name = "groupName"
+    case permissions = "ipPermissions"
+    case vpcID, tags, description
+  }
+
+  package let id: ID<SecurityGroup>
+  package let name: String
+  package let description: String?
+  package let vpcID: ID<VPC>?
+  package let tags: Tags?
+  package let permissions: [Permission]
+
+  /// The inbound rules for single TCP ports.
+  package var rules: [Rule] {
+    permissions.flatMap { permission -> [Rule] in
+      guard permission.ipProtocol == "tcp", let port: Int = permission.fromPort, port == permission.toPort else {
+        return []
+      }
+      let ids: [String] =
+        (permission.userIdGroupPairs ?? []).map(\.groupID) + (permission.prefixListIds ?? []).map(\.prefixListID)
+      return ids.map { Rule(port: port, source: $0) }
+        + (permission.ipRanges ?? []).map { Rule(port: port, source: $0.cidrIp, description: $0.description) }
+    }
+  }
+}
+
+extension AWSClient {
+  package func securityGroups(_ ids: [ID<SecurityGroup>]) throws -> [SecurityGroup] {
+    ids.isEmpty ? [] : try securityGroups(selectedBy: ["--group-ids"] + ids.map(\.description))
+  }
+
+  package func securityGroup(named name: String, in vpc: ID<VPC>) throws -> SecurityGroup? {
+    try securityGroups(selectedBy: ["--filters", filter("group-name", [name]), filter("vpc-id", [vpc])]).first
+  }
+
+  private func securityGroups(selectedBy options: [String]) throws -> [SecurityGroup] {
+    struct Reply: Decodable {
+      let securityGroups: [SecurityGroup]
+    }
+    let reply: Reply = try call(["ec2", "describe-security-groups"] + options)
+    return reply.securityGroups
+  }
+
+  /// Returns once EC2 lists the new group.
+  package func createSecurityGroup(
+    named name: String,
+    in vpc: ID<VPC>,
+    description: String,
+    tags: [(key: String, value: String)]
+  ) throws -> ID<SecurityGroup> {
+    struct Reply: Decodable {
+      let groupID: ID<SecurityGroup>
+    }
+    let reply: Reply = try call(
+      ["ec2", "create-security-group", "--group-name", name, "--vpc-id", "\(vpc)", "--description", description]
+        + tagSpecification(of: "security-group", tags)
+    )
+    try perform(["ec2", "wait", "security-group-exists", "--group-ids", "\(reply.groupID)"])
+    return reply.groupID
+  }
+
+  /// Does nothing if the group has the rule.
+  package func add(_ rule: SecurityGroup.Rule, to group: ID<SecurityGroup>) throws {
+    let source: String =
+      if rule.source.bytewise.hasPrefix("sg-") {
+        "UserIdGroupPairs=[{GroupId=\(rule.source)}]"
+      } else if rule.source.bytewise.hasPrefix("pl-") {
+        "PrefixListIds=[{PrefixListId=\(rule.source)}]"
+      } else {
+        "IpRanges=[{CidrIp=\(rule.source)\(rule.description.map { ",Description=\($0)" } ?? "")}]"
+      }
+    try ignoring("InvalidPermission.Duplicate") {
+      try perform([
+        "ec2", "authorize-security-group-ingress", "--group-id", "\(group)", "--ip-permissions",
+        "IpProtocol=tcp,FromPort=\(rule.port),ToPort=\(rule.port),\(source)",
+      ])
+    }
+  }
+}

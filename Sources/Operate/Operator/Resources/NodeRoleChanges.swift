@@ -1,0 +1,103 @@
+import AWS
+import Operations
+import Text
+import YAML
+
+/// Creates and updates the nodes' IAM roles, each with an instance profile of the same name.
+struct NodeRoleChanges {
+  private let context: Context
+  /// Each with the path of its policy.
+  private var roles: [(role: ClusterRole, policy: String)] = []
+  private var waitsForEC2: Bool
+  /// Whether the role that only lets the user log in exists, or is planned.
+  private(set) var hasSessionRole: Bool = false
+
+  private var resources: ClusterDescription.Resources { context.cluster.resources }
+
+  /// `zone` is the hosted zone that the policies name, if it exists.
+  init(planningIn draft: Draft, zone: ID<HostedZone>?) throws {
+    (context, waitsForEC2) = (draft.context, draft.inventory.members.isEmpty)
+    for path in resources.createsRoles ? context.files.policies : [] {
+      let suffix: Substring = path.dropFirst("iam/policy".utf8.count).prefix(before: ".json")
+      roles.append((try ClusterRole(named: context.cluster.launch.stack + suffix, in: context), path))
+    }
+    if let name: String = resources.sessionRole { try planSessionRole(named: name, in: draft) }
+    for (role, path) in roles {
+      if try role.existsAsOwn() {
+        try planUpdate(of: role, to: path, zone: zone, in: draft)
+      } else {
+        draft.plan.add("Create the IAM role and instance profile \(role.name), with the policy \(path).")
+        waitsForEC2 = true
+      }
+      role.planBoundary(in: &draft.plan)
+      if !resources.managedPolicies.isEmpty {
+        draft.plan.add("Attach to the IAM role \(role.name): \(resources.managedPolicies.joined(by: " "))")
+      }
+    }
+  }
+
+  /// The operator's policy of such a cluster allows no new role, so an administrator creates it once.
+  private mutating func planSessionRole(named name: String, in draft: Draft) throws {
+    var exists: Bool = try isOwn(sessionRole: name)
+    // IAM may not show a role yet that has just been created.
+    if !exists && draft.records.history.isOnlyPrepared {
+      try context.effects.pause(seconds: 4)
+      exists = try isOwn(sessionRole: name)
+    }
+    guard exists || draft.inventory.members.isEmpty else { return }
+    hasSessionRole = true
+    if !exists {
+      let role: ClusterRole = try ClusterRole.asAdministrator(in: context) { try ClusterRole(named: name, in: context) }
+      roles = [(role, RenderedFiles.sessionPolicy)]
+    }
+    // Without an id, a role that exists may be that of another cluster of this name.
+    if !exists || context.cluster.id != nil { draft.remember([.sessionRole(name)]) }
+  }
+
+  private func isOwn(sessionRole name: String) throws -> Bool {
+    try hasInstanceProfile(name) && ClusterRole(named: name, in: context).owner() == .thisCluster
+  }
+
+  private func hasInstanceProfile(_ name: String) throws -> Bool {
+    try ignoring("AccessDenied") { try context.aws.isUsable(instanceProfile: name) } == true
+  }
+
+  private func planUpdate(of role: ClusterRole, to path: String, zone: ID<HostedZone>?, in draft: Draft) throws {
+    guard let wanted: YAMLNode = YAMLNode(parsing: try policy(at: path, zone: zone)) else {
+      throw context.files.damage(at: path)
+    }
+    let changes: Differences = Differences(
+      from: try context.aws.policy(named: ClusterRole.bootPolicy, ofRole: role.name),
+      to: wanted
+    )
+    if try !changes.isEmpty || !hasInstanceProfile(role.name) {
+      draft.plan.add("Set the policy of the IAM role and instance profile \(role.name) to \(path)\(changes).")
+    }
+    if resources.managedPolicies.isEmpty { return }
+    let attached: [String] = try context.aws.managedPolicies(ofRole: role.name)
+    for arn in resources.managedPolicies where !attached.contains(arn) {
+      draft.addRisk("The nodes GET ACCESS to AWS through the policy \(arn).")
+    }
+  }
+
+  /// The rendered policy, with what only AWS knows in place of its placeholders.
+  private func policy(at path: String, zone: ID<HostedZone>?) throws -> String {
+    let values: [(placeholder: String, value: String)] = [
+      (":*:ACCOUNT:", ":\(context.region):ACCOUNT:"), (":ACCOUNT:", ":\(context.account):"),
+      ("arn:aws:", "arn:\(context.partition):"), ("hostedzone/ZONE\"", "hostedzone/\(zone?.description ?? "ZONE")\""),
+    ]
+    return values.reduce(try context.files.text(at: path)) { $0.bytewise.replacing($1.placeholder, with: $1.value) }
+      .withoutFinalLineBreaks
+  }
+
+  func apply(in execution: Execution, zone: ID<HostedZone>?) throws {
+    for (role, path) in roles {
+      if role.name != resources.sessionRole { try execution.remember([execution.records.fact(.role, role.name)]) }
+      try role.create(trusting: context.files.text(at: RenderedFiles.trustPolicy))
+      try context.aws.putPolicy(policy(at: path, zone: zone), named: ClusterRole.bootPolicy, ofRole: role.name)
+      for arn in resources.managedPolicies { try context.aws.attachPolicy(arn, toRole: role.name) }
+      try context.aws.createInstanceProfile(forRole: role.name)
+    }
+    if waitsForEC2 && !roles.isEmpty { try context.effects.pause(seconds: ClusterRole.propagationSeconds) }
+  }
+}
