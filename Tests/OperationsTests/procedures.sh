@@ -98,7 +98,8 @@ running() { query 'Reservations[].Instances[].[InstanceId]' ec2 describe-instanc
 terminate() { aws ec2 terminate-instances --instance-ids "$(instance_of "$1")" > /dev/null; }
 disconnect() {
   echo "if [[ \$2 = send-command && \$* = *$(instance_of "$1")* ]]; then echo 'An error occurred (InvalidInstanceId)' >&2 && exit 254; fi" >> lab/replies
-  echo "if [[ \$2 = describe-instance-status && \$* = *$(instance_of "$1")* ]]; then echo impaired && exit; fi" >> lab/replies
+  echo '{"InstanceStatuses": [{"InstanceStatus": {"Status": "impaired"}, "SystemStatus": {"Status": "ok"}}]}' > lab/impaired
+  echo "if [[ \$2 = describe-instance-status && \$* = *$(instance_of "$1")* ]]; then cat \"\$LAB/impaired\" && exit; fi" >> lab/replies
 }
 lose_volume() {
   local instance volume
