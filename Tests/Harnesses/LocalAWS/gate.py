@@ -15,6 +15,7 @@ import json
 import os
 import pathlib
 import re
+import threading
 from collections.abc import Callable, Iterable
 from typing import Any
 
@@ -69,6 +70,9 @@ def guarded(moto: Application, changes: str | None) -> Application:
     from backends import copy_account
     from moto.iam.models import get_account_id_from
 
+    # Tests share an account, and moto fails with status 500 if one request changes a dictionary while another iterates over it.
+    lock = threading.Lock()
+
     def note(account: str, environ: dict[str, Any], body: bytes) -> None:
         if changes:
             listings.note_request(changes, account, environ, body)
@@ -96,7 +100,8 @@ def guarded(moto: Application, changes: str | None) -> Application:
         if kind:
             try:
                 call = calls.parse(service, environ, body)
-                operation, denied = call.operation, denials(call, kind, names, account)
+                with lock:
+                    operation, denied = call.operation, denials(call, kind, names, account)
             except Exception as error:
                 denied = {f"could not evaluate a call of {service} {operation}: {error!r}"}
             if denied:
@@ -114,7 +119,8 @@ def guarded(moto: Application, changes: str | None) -> Application:
             respond("200 OK", [("Content-Type", "text/xml")])
             return [f"<{name}Response><{name}Result>{MANAGED_POLICY[name]}</{name}Result></{name}Response>".encode()]
         try:
-            return moto(environ, respond)
+            with lock:
+                return moto(environ, respond)
         finally:
             note(account.number, environ, body)
 
