@@ -14,7 +14,7 @@ import Testing
 
   /// `CELLS` is a regular expression that selects cells by their description.
   ///
-  /// Otherwise `SAMPLE` selects every second cell, and all that delete or restore a cluster.
+  /// Otherwise `SAMPLE` selects every third cell, and all that delete or restore a cluster.
   private static let cells: [Cell] = {
     let environment = ProcessInfo.processInfo.environment
     let all = ProcedureTable.rows.flatMap { row in ProcedureTable.Cluster.allCases.map { Cell(row: row, cluster: $0) } }
@@ -22,7 +22,7 @@ import Testing
       return all.filter { $0.testDescription.contains(pattern) }
     }
     guard let sample = environment["SAMPLE"].flatMap({ Int($0) }) else { return all }
-    return all.enumerated().filter { $0.offset % 2 == sample % 2 || $0.element.deletesOrRestores }.map(\.element)
+    return all.enumerated().filter { $0.offset % 3 == sample % 3 || $0.element.deletesOrRestores }.map(\.element)
   }()
 
   /// The text under each heading of a page.
