@@ -153,7 +153,9 @@ class World:
         before = None
         if call.words[0] == "terraform":
             environment, before = environment | self.terraform_environment, files.save(self.home)
-        done = subprocess.run(call.words, cwd=call.directory, env=environment, input=call.input, capture_output=True)
+        # The sweep repeats reads after their run, which has deleted its copy of the output directory.
+        directory = call.directory if os.path.isdir(call.directory) else self.home
+        done = subprocess.run(call.words, cwd=directory, env=environment, input=call.input, capture_output=True)
         self.boot_nodes()
         denials = self.denials.read_text() if self.denials.exists() else ""
         self.denials.unlink(missing_ok=True)
