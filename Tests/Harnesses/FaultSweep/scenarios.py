@@ -393,7 +393,9 @@ SCENARIOS = {
                                 **BESIDE_NEIGHBOR),
     # A stage adds the same calls to `roll` in each form.
     "first-stage": Scenario("roll", Cluster.before_first_stage, [serves, keeps_volumes, has_stage_backups], forms=["cloudformation"]),
-    "second-stage": Scenario("roll", Cluster.before_second_stage, [serves, keeps_volumes, has_stage_backups], forms=["cloudformation"]),
+    # As this roll announces, the next one replaces the first broker, whose boot code has no guards for a cluster of several.
+    "second-stage": Scenario("roll", Cluster.before_second_stage, [serves, keeps_volumes, has_stage_backups], acts_again=True,
+                             forms=["cloudformation"]),
     # `roll`, `first-stage` and `secured-launch` have the faults of these calls.
     "enable-security": Scenario("roll", edited("--set=security={plaintext: everybody}"), [serves, keeps_volumes, has_ca], forms=FORMS[:3],
                                 faulted_forms=[]),
