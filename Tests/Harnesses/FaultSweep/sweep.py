@@ -8,6 +8,7 @@ import faults
 import inventory
 from runner import Checkpoint, Position, Run, Step
 from scenarios import Cluster, Result, Scenario, is_deleted
+from world import CLUSTER
 
 
 @dataclasses.dataclass
@@ -51,7 +52,7 @@ class Sweep:
                     yield Schedule(number, step, fault)
 
     def check_refusal(self, run: Run) -> Verdict:
-        is_adopted = any(path.endswith("launched-in") for path in run.end.home.keys() - self.start.home.keys())
+        is_adopted = f"output/{CLUSTER}/launched-in" in run.end.home.keys() - self.start.home.keys()
         is_refused = run.status and not is_adopted and (run.has_met_fault or self.scenario.refusal in last_line(run))
         return Verdict(run.violations + self.changes(run) + ([] if is_refused else [f"was not refused: {last_line(run)}"]), [run])
 
