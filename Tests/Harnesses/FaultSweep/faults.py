@@ -2,7 +2,8 @@
 import dataclasses
 
 import inventory
-from world import Answer, Call, State, World
+from call import Call
+from world import Answer, State, World
 
 FAULTS = ["fails", "unlisted", "expires", "killed"]
 

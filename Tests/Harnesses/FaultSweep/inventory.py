@@ -163,6 +163,6 @@ def destructions(before: Inventory, after: Inventory) -> Iterator[tuple[str, lis
                 yield f"suspended {name}", names
 
 
-def lost_volumes(before: Inventory, after: Inventory, with_data: set[str]) -> Iterator[str]:
+def lost_volumes(before: Inventory, after: Inventory, with_data: frozenset[str]) -> Iterator[str]:
     saved = {snapshot["volume"] for snapshot in after["snapshot"].values() if snapshot["state"] == "completed" and "kafka-backup" not in snapshot["tags"]}
     return (name for name in with_data & before["volume"].keys() if name not in after["volume"] and name not in saved)

@@ -3,14 +3,16 @@ import collections
 import dataclasses
 import functools
 import json
+import re
 import shlex
+import subprocess
 from collections.abc import Callable, Iterator, Sequence
 
 import files
 import inventory
 from inventory import NEIGHBOR, Inventory
 from runner import Position, Runner
-from world import CLUSTER, REGION
+from world import CA, CLUSTER, REGION
 
 CLI_FORMS = ("launch-template", "autoscaling")
 FORMS = (*CLI_FORMS, "cloudformation", "terraform")
@@ -21,7 +23,6 @@ ALL_FORMS = (*FORMS, PASTED_GROUP)
 # Both forms of CLI_FORMS create the CA and its key with the same calls.
 KEY_FORMS = ("launch-template", "cloudformation", "terraform")
 NEW_TYPE, OTHER_ZONE = "m5.xlarge", f"{REGION}d"
-CA = f"/kafka-cloud-init/{CLUSTER}"
 WITH_BOUNDARY = "--set=instance.permissions_boundary=arn:aws:iam::123456789012:policy/boundary"
 # Further keys of a profile.
 WITH_ID = "cluster_id: gy7n4qFqFUGrh-S7O1QHdA"
@@ -48,14 +49,18 @@ class Cluster:
 
     def shell(self, script: str, position: Position) -> Position:
         self.runner.restore(position)
-        _, state = self.world.shell(script, position.state)
-        return Position(state, files.save(self.world.home))
+        _, state = self.world.shell(script, position.state, self.program)
+        return dataclasses.replace(position, state=state, home=files.save(self.world.home))
 
     def render(self, position: Position, *options: str) -> Position:
-        return self.shell(shlex.join([self.program, "render", "cluster.yaml", *options]) + " &> ../rendered", position)
+        script = shlex.join([self.program, "render", "cluster.yaml", *options]) + " &> ../rendered"
+        try:
+            return dataclasses.replace(self.shell(script, position), program=self.program, options=options)
+        except subprocess.CalledProcessError as error:
+            raise SetupFailed(f"render exited with status {error.returncode}:\n{(self.world.home.parent / 'rendered').read_text()}") from error
 
     def after(self, position: Position, *words: str) -> Position:
-        run = self.runner.run(list(words), position, set(), minute=0)
+        run = self.runner.run(list(words), position)
         if run.status:
             raise SetupFailed(f"{' '.join(words)} exited with status {run.status}:\n{run.log.decode(errors='replace')}")
         return run.end
@@ -89,7 +94,7 @@ instance: {{image: ami-0123456789abcdef0{groups}}}
         script += "; touch $LAB/no-claim" if self.form == "launch-template" else ""
         if self.settings == IN_EXISTING_ZONE:
             script += f'''\n{CREATE_ZONE}\necho "route53: {{zone_id: $zone}}" >> cluster.yaml'''
-        return self.render(self.shell(script, Position(self.world.blank, {})))
+        return self.render(self.shell(script, Position(self.world.blank, {}, self.program)))
 
     @functools.cached_property
     def launched(self) -> Position:
@@ -145,10 +150,13 @@ instance: {{image: ami-0123456789abcdef0{groups}}}
         profile = (f"{{cluster: {NEIGHBOR}, {WITH_ID}, release: 8.3.0, delivery: [launch-template], backup: {{days: 30}}, "
                    f"nodes: {{count: 1, host: {NEIGHBOR}.internal, zones: [{REGION}a]}}, "
                    "network: {administrators: [10.9.0.0/24]}, instance: {image: ami-0123456789abcdef0}}")
+        # `launch` refuses an id that it finds on another cluster's volumes.
+        tag = f"--resources {' '.join(position.state.inventory['volume'])} --tags Key=kafka-cluster-id,Value={WITH_ID.split()[1]}"
         return self.render(self.shell(f"""
-            echo '{profile}' | {shlex.quote(self.program)} render - -o other &> ../rendered
-            sed -i '/^  check_id_unused/d' other/{NEIGHBOR}/cluster.sh
-            other/{NEIGHBOR}/cluster.sh launch --no-wait &> ../launched < /dev/null
+            echo '{profile}' | "$KAFKA_CLOUD_INIT" render - -o other &> ../rendered
+            aws ec2 delete-tags {tag}
+            other/{NEIGHBOR}/cluster.sh launch --no-wait &> ../launched < /dev/null || {{ cat ../launched >&2; exit 1; }}
+            aws ec2 create-tags {tag}
             rm -r other""", position), *options)
 
     def of_namesake(self) -> Position:
@@ -173,6 +181,16 @@ class Result:
     start: Inventory
     end: Inventory
     home: files.Files
+    # Where an earlier release has left off.
+    earlier: Position | None = None
+
+    def compose_files(self, broker: str, instance: str) -> list[bytes]:
+        """Those that the instance may run. Until it is replaced, one of an earlier release may keep that release's, and gets no flush."""
+        path = f"output/{CLUSTER}/broker-{broker}/docker-compose.yml"
+        rendered = self.home[path][1]
+        if not self.earlier or instance not in self.earlier.state.inventory["instance"]:
+            return [rendered]
+        return [rendered, self.earlier.home[path][1], re.sub(rb".*KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: .*\n", b"", rendered)]
 
     def rendered_brokers(self) -> list[str]:
         return [broker for broker in self.cluster.brokers if f"output/{CLUSTER}/broker-{broker}" in self.home]
@@ -193,9 +211,10 @@ def serves(result: Result) -> Iterator[str]:
             yield f"broker {broker} does not have exactly one instance, which is running"
         elif [volume["instance"] for volume in volumes.values()] != list(instances):
             yield f"broker {broker} does not have exactly one data volume, which is attached"
-        compose = inventory.digest(result.home[f"output/{CLUSTER}/broker-{broker}/docker-compose.yml"][1])
         # The stand-in for a node doesn't choose among the compose files of shared user-data.
-        if result.cluster.form != PASTED_GROUP and any(instance["files"].get("docker-compose.yml") != compose for instance in instances.values()):
+        if result.cluster.form != PASTED_GROUP and any(
+            one["files"].get("docker-compose.yml") not in map(inventory.digest, result.compose_files(broker, name)) for name, one in instances.items()
+        ):
             yield f"broker {broker} does not have the rendered compose file"
     if result.cluster.form == PASTED_GROUP:
         counts = {"Auto Scaling group": 1, "stack": 1, "backup policy": 1, "hosted zone": 1, "DNS record": 4, "instance": 3}
@@ -328,6 +347,9 @@ class Scenario:
     # Words of the message with which the command must refuse to act.
     refusal: str = ""
 
+    def words(self, cluster: Cluster) -> list[str]:
+        return self.command.format(brokers=",".join(cluster.brokers)).split()
+
 
 def rendered(cluster: Cluster) -> Position:
     return cluster.rendered
@@ -410,3 +432,5 @@ SCENARIOS = {
     "authority": Scenario("authority", rendered, [has_ca], settings=SECURED, forms=CLI_FORMS, **SAME_IN_EACH_FORM),
     "upload-bundle": Scenario("upload-bundle", rendered, [has_bundle], settings=BUNDLED, forms=CLI_FORMS, **SAME_IN_EACH_FORM),
 }
+# The operations that a user may have begun with an earlier release.
+RESUMED_SCENARIOS = ("launch", "secured-launch", "first-stage", "second-stage", "rotate", "restore")

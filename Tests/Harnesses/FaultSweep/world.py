@@ -9,38 +9,41 @@ import os
 import pathlib
 import re
 import subprocess
+import time
 from typing import Any
 
 import files
 import inventory
 import server
 from account import Account
+from call import Call, Wording, read
 
 CLUSTER, REGION = "sweep", "ap-northeast-2"
 # The files in which the stand-in keeps logs and the output of commands, not state.
 NOT_STATE = {"all", "calls", "changed", "commands", "error", "lock"}
-SCRATCH = re.compile(r"kafka-cluster\.\w{6}")
-
-
-@dataclasses.dataclass(frozen=True)
-class Call:
-    words: tuple[str, ...]
-    directory: str = dataclasses.field(compare=False)
-    environment: dict[str, str] = dataclasses.field(compare=False)
-    input: bytes = b""
-
-    @property
-    def wants_json(self) -> bool:
-        """kafka-cloud-init asks for whole replies, and cluster.sh for the text of a query."""
-        return self.words[-2:] == ("--output", "json")
-
-    def __str__(self) -> str:
-        return " ".join(" ".join(self.repeatable_words).split())
-
-    @property
-    def repeatable_words(self) -> list[str]:
-        """Without a new hosted zone's reference, which has the time."""
-        return [word for before, word in zip(("", *self.words), self.words, strict=False) if before != "--caller-reference"]
+CA = f"/kafka-cloud-init/{CLUSTER}"
+# The programs that reach AWS or a node, and those whose answers don't depend on the account.
+REMOTE_PROGRAMS, LOCAL_PROGRAMS = ("aws", "ssh", "terraform"), ("bash", "curl", "gzip", "openssl", "session-manager-plugin", "ssh-keygen")
+LOCAL_TERRAFORM_COMMANDS = ("init", "show", "state", "untaint")
+# The reads that depend on only one part of the account. A change elsewhere keeps their answers.
+PARTS = {
+    "compute": re.compile(r"aws (ec2 describe-(instances|launch-|security-|snapshots|subnets|volume)|autoscaling describe-)"),
+    "iam": re.compile(r"aws iam (get|list)-"),
+    "dns": re.compile(r"aws route53 (get|list)-"),
+    "backups": re.compile(r"aws dlm get-"),
+    "secrets": re.compile(r"aws (ssm (describe|get)-parameter|kms (describe|get|list)-)"),
+    "fixed": re.compile(r"aws (sts|freetier|service-quotas|ssm (describe-instance-|get-command-)"
+                        r"|ec2 (describe-(availability-zones|images|instance-type|route-tables|vpc-attribute|vpcs)|get-ebs-))"),
+}
+# The parts that a call can change. Any other call, such as a deployment, may change all of them.
+EFFECTS = {
+    re.compile(r"ssh |aws ssm send-command"): (),
+    re.compile(r"aws (autoscaling |ec2 [a-z-]*(instances|launch-template|security-group|snapshot|tags|volume))"): ("compute",),
+    re.compile(r"aws iam "): ("iam",),
+    re.compile(r"aws route53 "): ("dns",),
+    re.compile(r"aws dlm "): ("backups", "iam"),
+    re.compile(r"aws (ssm|kms) "): ("secrets",),
+}
 
 
 @dataclasses.dataclass(eq=False)
@@ -49,6 +52,8 @@ class State:
     lab: files.Files
     inventory: inventory.Inventory
     answers: dict[Any, "Answer"] = dataclasses.field(default_factory=dict)
+    # The answers for each of PARTS, which states share while that part is unchanged.
+    shared: dict[str, dict[Any, "Answer"]] = dataclasses.field(default_factory=lambda: {part: {} for part in PARTS})
 
 
 @dataclasses.dataclass
@@ -58,12 +63,14 @@ class Answer:
     output: bytes = b""
     errors: bytes = b""
     denials: str = ""
-    # The operator's files before and after a run of Terraform.
-    written: tuple[files.Files, files.Files] | None = None
+    # The files that the call has written, by the position of the word that names them, and a suffix.
+    written: dict[tuple[int, str], bytes] = dataclasses.field(default_factory=dict)
+    # Terraform's directory afterwards.
+    module: files.Files | None = None
 
 
 class World:
-    def __init__(self, directory: pathlib.Path, program: str, cleanup: contextlib.ExitStack) -> None:
+    def __init__(self, directory: pathlib.Path, cleanup: contextlib.ExitStack) -> None:
         self.cleanup, self.tools, self.lab = cleanup, directory / "api", directory / "lab"
         self.home, self.denials = directory / "home", directory / "denied-calls"
         for path in self.tools, self.lab / "node", self.home / "tmp":
@@ -76,7 +83,7 @@ class World:
             "AWS_EC2_METADATA_DISABLED": "true", "AWS_MAX_ATTEMPTS": "1", "NO_PROXY": "127.0.0.1", "HOME": str(self.home), "LC_ALL": "C",
             "BASH_ENV": f"{server.parts}/callers.sh", "CLUSTER": CLUSTER, "DENIED_CALLS": str(self.denials), "LAB": str(self.lab),
             "LOCAL_AWS": str(self.tools), "PATH": f"{server.parts}/nodes:{server.parts}/bin:{self.tools}:{os.environ['PATH']}",
-            "PATIENCE": "0", "CALM": "0", "RENDERED_FILES": f"{self.home}/output/{CLUSTER}", "KAFKA_CLOUD_INIT": program,
+            "PATIENCE": "0", "CALM": "0", "RENDERED_FILES": f"{self.home}/output/{CLUSTER}",
         }
         # The resident CLI must not find the user's credentials or endpoint.
         for name in [name for name in os.environ if name.startswith("AWS_")]:
@@ -89,6 +96,13 @@ class World:
         from backends import Backends
 
         self.account, self.backends = Account("123456789012", REGION), Backends()
+        # Concurrent calls to nodes reach the same state in any order.
+        self.states: dict[Any, State] = {}
+        self.local_answers: dict[Any, Answer] = {}
+        # The number of calls that were not answered from memory, and the time by which all snapshots had started.
+        self.performed, self.last_snapshot = 0, 0.0
+        # The operator's IAM policy, which decides on each answer too.
+        self.policy = b""
         self.blank = self.current = self.save()
 
     def save(self) -> State:
@@ -96,8 +110,15 @@ class World:
         lab = files.save(self.lab, NOT_STATE)
         if not self.backends.is_changed and lab == self.current.lab:
             return self.current
-        resources = inventory.take(self.account, lab)
-        self.current = State(self.backends.save() if self.backends.is_changed else self.current.api, lab, resources)
+        if self.backends.is_changed or (id(self.current.api), frozenset(lab.items())) not in self.states:
+            # This comes first, because it creates the backends that moto has not used yet.
+            resources = inventory.take(self.account, lab)
+            api = self.backends.save() if self.backends.is_changed else self.current.api
+            if self.states and resources["snapshot"].keys() - self.current.inventory["snapshot"].keys():
+                self.last_snapshot = time.time()
+            self.current = self.states[id(api), frozenset(lab.items())] = State(api, lab, resources)
+        else:
+            self.current = self.states[id(self.current.api), frozenset(lab.items())]
         return self.current
 
     def enter(self, state: State) -> None:
@@ -106,10 +127,11 @@ class World:
         files.change(self.lab, self.current.lab, state.lab)
         self.current = state
 
-    def shell(self, script: str, state: State) -> tuple[str, State]:
+    def shell(self, script: str, state: State, program: str) -> tuple[str, State]:
         """Prepares a scenario, with all permissions."""
         self.enter(state)
-        output = subprocess.run(["bash", "-euc", script], cwd=self.home, env=self.environment, stdout=subprocess.PIPE, text=True, check=True).stdout
+        environment = self.environment | {"KAFKA_CLOUD_INIT": program}
+        output = subprocess.run(["bash", "-euc", script], cwd=self.home, env=environment, stdout=subprocess.PIPE, text=True, check=True).stdout
         self.boot_nodes()
         return output, self.save()
 
@@ -128,38 +150,54 @@ class World:
                 run([server.parts / "nodes/sudo", "true"], env=self.environment | {"INSTANCE": instance.id})
 
     def answer(self, call: Call, state: State) -> Answer:
-        key = self.key(call)
-        if key not in state.answers:
-            state.answers[key] = self.perform(call, state)
-        elif written := state.answers[key].written:
-            files.change(self.home, *written)
-        return state.answers[key]
-
-    def key(self, call: Call) -> Any:
-        """Everything but the state that the answer depends on."""
-        paths = [word.removeprefix("file://") for word in call.words if word.startswith(("file://", "/")) or word.endswith(".yaml")]
-        settings = sorted((name, value) for name, value in call.environment.items() if name.startswith(("TF_CLI_ARGS", "AWS_DEFAULT_OUTPUT")))
+        key, answers, module = (call.key, self.policy), state.answers, None
         if call.words[0] == "terraform":
-            paths += map(str, pathlib.Path(call.directory, "terraform").rglob("*.tf*"))
-        contents = [inventory.digest(path.read_bytes()) for path in map(pathlib.Path(call.directory).joinpath, sorted(paths)) if path.is_file()]
-        # Terraform writes to the temporary directory, whose name differs between runs.
-        return repr((call.words if call.words[0] == "terraform" else [SCRATCH.sub("", word) for word in call.repeatable_words], contents, settings, call.input))
+            module = files.save(module_of(call))
+            key += (frozenset(module.items()),)
+            if next(word for word in call.words[1:] if not word.startswith("-")) in LOCAL_TERRAFORM_COMMANDS:
+                answers = self.local_answers
+        elif call.words[0] in LOCAL_PROGRAMS:
+            # Keys, secrets and ciphertexts repeat, so that the calls which carry them do too. A CA must differ from the stored one, though.
+            key += (call.words[0] == "bash" and str(state.inventory["parameter"].get(CA)),)
+            answers = self.local_answers
+        elif part := part_of(call.wording):
+            answers = state.shared[part]
+        if not (answer := answers.get(key)):
+            answer = answers[key] = self.perform(call, state)
+        else:
+            for (position, suffix), content in answer.written.items():
+                pathlib.Path(call.path(position) + suffix).write_bytes(content)
+            if module is not None:
+                files.change(module_of(call), module, answer.module)
+        return answer if answers is state.answers else Answer(state, answer.status, answer.output, answer.errors, answer.denials)
 
     def perform(self, call: Call, state: State) -> Answer:
-        self.enter(state)
-        # The gate stores backup policies without calling moto.
-        self.backends.is_changed |= call.words[1] == "dlm" and not call.words[2].startswith("get-")
-        environment = call.environment | {name: self.environment[name] for name in ("BASH_ENV", "PATH")} | {"AWS_SESSION_TOKEN": self.operator}
-        before = None
-        if call.words[0] == "terraform":
-            environment, before = environment | self.terraform_environment, files.save(self.home)
-        # The sweep repeats reads after their run, which has deleted its copy of the output directory.
+        self.performed += 1
+        # A retry would only add its pause: the local API gives the same answer again.
+        environment = call.environment | {name: self.environment[name] for name in ("AWS_MAX_ATTEMPTS", "BASH_ENV", "PATH")}
+        environment |= {"AWS_SESSION_TOKEN": self.operator}
+        if is_remote := call.words[0] in REMOTE_PROGRAMS:
+            self.enter(state)
+            # The gate stores backup policies without calling moto.
+            self.backends.is_changed |= call.words[1] == "dlm" and not call.words[2].startswith("get-")
+        if is_terraform := call.words[0] == "terraform":
+            environment |= self.terraform_environment
+        # ssh-keygen adds a suffix to the name of the public key.
+        outputs = [(position, suffix) for position in call.wording.paths for suffix in ("", ".pub") if call.words[0] != "aws"]
+        before = [read(call.path(position) + suffix) for position, suffix in outputs]
+        # The sweep repeats reads after their run, and a script has deleted its working directory by then.
         directory = call.directory if os.path.isdir(call.directory) else self.home
         done = subprocess.run(call.words, cwd=directory, env=environment, input=call.input, capture_output=True)
-        self.boot_nodes()
+        after = [read(call.path(position) + suffix) for position, suffix in outputs]
+        written = {output: new for output, old, new in zip(outputs, before, after, strict=True) if new not in (None, old)}
+        if is_remote:
+            self.boot_nodes()
+            old, state = state, self.save()
+            changed = next((parts for pattern, parts in EFFECTS.items() if pattern.match(str(call))), PARTS)
+            state.shared |= {part: answers for part, answers in old.shared.items() if part not in changed}
         denials = self.denials.read_text() if self.denials.exists() else ""
         self.denials.unlink(missing_ok=True)
-        return Answer(self.save(), done.returncode, done.stdout, done.stderr, denials, before and (before, files.save(self.home)))
+        return Answer(state, done.returncode, done.stdout, done.stderr, denials, written, files.save(module_of(call)) if is_terraform else None)
 
     @functools.cached_property
     def terraform_environment(self) -> dict[str, str]:
@@ -173,6 +211,16 @@ class World:
         (self.tools / "terraformrc").write_text(f'provider_installation {{\n  filesystem_mirror {{ path = "{mirror}" }}\n}}\n')
         return settings | {"TF_REATTACH_PROVIDERS": attachment, "TF_CLI_CONFIG_FILE": f"{self.tools}/terraformrc", "CHECKPOINT_DISABLE": "1",
                            "TF_IN_AUTOMATION": "1"}
+
+
+@functools.cache
+def part_of(wording: Wording) -> str | None:
+    return next((part for part, pattern in PARTS.items() if pattern.match(wording.text)), None)
+
+
+def module_of(call: Call) -> pathlib.Path:
+    """The directory in which Terraform works."""
+    return pathlib.Path(call.directory, call.words[1].removeprefix("-chdir=") if call.words[1].startswith("-chdir=") else "")
 
 
 def find_provider() -> tuple[pathlib.Path, pathlib.Path] | None:
