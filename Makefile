@@ -87,14 +87,14 @@ metrics-test: plain kafka-runtime ## monitor real Kafka with Prometheus, and che
 	Scripts/unpack-tools prometheus
 	Tests/Harnesses/RealKafka/metrics $(CASES)
 
-# SCHEDULES: forms of delivery, or single schedules (Tests/Harnesses/FaultSweep/run --help). Two run at a time. The journal lets an interrupted sweep
+# SCHEDULES: forms of delivery, or single schedules (Tests/Harnesses/FaultSweep/run --help). The journal lets an interrupted sweep
 # resume; a new executable or a finished sweep removes it.
 SCHEDULES ?= terraform cloudformation autoscaling launch-template pasted-group
 fault-test: plain ## inject four kinds of fault into every AWS call of cluster.sh, against the local API
 	Scripts/install-packages slow-test
 	Scripts/install-python-tools aws
 	[ .build/fault-test.journal -nt $(plain) ] || rm -f .build/fault-test.journal
-	set -f; printf '%s\n' $(SCHEDULES) | xargs -n 1 -P 2 Tests/Harnesses/FaultSweep/run --journal .build/fault-test.journal | tee .build/fault-test.log
+	set -f; Tests/Harnesses/FaultSweep/run --jobs 2 --journal .build/fault-test.journal $(SCHEDULES) | tee .build/fault-test.log
 	rm -f .build/fault-test.journal
 
 # PARTS: names from the table, with wildcards, such as "boot/secured-* slow-test".

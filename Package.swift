@@ -91,7 +91,7 @@ let package = Package(
       name: "Operations",
       dependencies: delivery,
       path: "Sources/Operate/Operations",
-      exclude: ["Commands", "variables.sh"],
+      exclude: ["OnNode", "cluster.sh", "variables.sh"],
       plugins: ["EmbedFiles"]
     ),
     .target(name: "State", dependencies: delivery + ["Operations"], path: "Sources/Operate/State"),
@@ -135,7 +135,7 @@ let package = Package(
     .testTarget(
       name: "OperatorTests",
       dependencies: operating + ["Operator", "TestSupport"],
-      exclude: ["operator-1.json"]
+      exclude: ["operator-1.json", "operator-2.json"]
     ),
     .testTarget(name: "ArgumentsTests", dependencies: text + ["Arguments", "TestSupport"]),
     .testTarget(
@@ -146,7 +146,7 @@ let package = Package(
     .testTarget(
       name: "OperationsTests",
       dependencies: rendering + ["kafka-cloud-init", "TestSupport"],
-      exclude: ["check_scripts.py", "evidence.sh", "procedures.sh", "shared-account.sh", "stop.sh", "tunnel.sh"]
+      exclude: ["check_scripts.py", "procedures.sh", "shared-account.sh", "stop.sh", "tunnel.sh"]
     ),
     .testTarget(
       name: "PagesTests",

@@ -10,8 +10,8 @@ import PackagePlugin
   private static let embeddings: [(target: String, type: String, paths: [String])] = [
     ("Catalog", "TableFile", ["Sources/Generator/Catalog/Tables"]),
     ("Bootstrap", "StepFile", ["Sources/Generator/Bootstrap"]),
-    ("Operations", "CommandFile", ["Sources/Operate/Operations/Commands"]),
-    ("Operations", "VariablesFile", ["Sources/Operate/Operations/variables.sh"]),
+    ("Operations", "NodeFile", ["Sources/Operate/Operations/OnNode"]),
+    ("Operations", "ShellFile", ["Sources/Operate/Operations/cluster.sh", "Sources/Operate/Operations/variables.sh"]),
     ("Pages", "ManualFile", ["SECURITY.md"]),
     ("kafka-cloud-init", "ManualPage", ["docs", "README.md", "SECURITY.md"]),
     ("kafka-cloud-init", "RemedyFile", ["Sources/kafka-cloud-init/Commands/remedies.txt"]),

@@ -56,8 +56,8 @@ struct ACLTests {
 
   @Test func `cluster.sh revokes what an earlier profile has granted, and keeps what was made by hand`() throws {
     let node = try node()
-    let functions = try ["OnNode/node-changes", "OnNode/grants"].map {
-      try String(contentsOfFile: "\(clusterCommands)/\($0).sh", encoding: .utf8)
+    let functions = try ["node-changes", "grants"].map {
+      try String(contentsOfFile: "\(nodeFunctions)/\($0).sh", encoding: .utf8)
     }
     try node.machine.replace(
       "cluster",

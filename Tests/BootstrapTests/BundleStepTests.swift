@@ -1,6 +1,13 @@
+import AWS
 import Foundation
+import Operations
+import Platform
+import Rendering
+import Synchronization
 import TestSupport
 import Testing
+
+@testable import Operator
 
 /// How a node downloads what does not fit into its user-data.
 @Suite(.waiting, .needsMachine)
@@ -21,25 +28,21 @@ struct BundleStepTests {
     return Machine.plain + "\ncloud_config: {write_files: [{path: /etc/large, content: '\(content)'}]}"
   }()
 
-  /// A machine whose bundle is in Parameter Store, uploaded by the function of `cluster.sh`.
+  /// A machine whose bundle is in Parameter Store, as the operator uploads it.
   private func machine(_ profile: String) throws -> Machine {
     let machine = try Machine(profile: profile)
     try machine.connect()
     try machine.write("eu-west-1", to: "/metadata/placement/region")
-    try machine.write(
-      String(contentsOfFile: "\(clusterCommands)/Resources/bundle.sh", encoding: .utf8),
-      to: "/upload.sh"
-    )
     // Each machine has its own cluster name, which changes the bundle's hash.
     let run = try machine.run(
       """
-      mkdir -p /ec2/parameters /broker-1; cd /; BUNDLE_PATH=/path USES_AWS_CLI=yes; . /upload.sh
-      echo "BUNDLE='/path/$(sha256sum < bundle.sh | cut -c -64)'" | tee -a /etc/kafka-node/node.env > broker-1/user-data.yaml
-      aws() { printf %s "$9" > "/ec2/parameters/${5##*/}"; }
-      upload_bundle
+      echo "BUNDLE='/path/$(sha256sum < /bundle.sh | cut -c -64)'" >> /etc/kafka-node/node.env
+      cat /bundle.sh
       """
     )
-    #expect(run.output == "")
+    for (name, value) in try ParameterRecorder.upload(run.output, of: profile) {
+      try machine.write(value, to: "/ec2/parameters/\(URL(fileURLWithPath: name).lastPathComponent)")
+    }
     return machine
   }
 
@@ -108,5 +111,58 @@ struct BundleStepTests {
       "cd /ec2/parameters; \(damage); kafka-node bundle; echo status $?; ls /altered /etc/kafka-node/{acls,bundle.sh} 2> /dev/null"
     )
     #expect(run.output.hasSuffix("Run: ./cluster.sh upload-bundle\nstatus 1\n"), "\(run.output)")
+  }
+}
+
+/// Stands in for the AWS CLI, and keeps the parameters that the operator stores.
+private final class ParameterRecorder: ProcessRunner {
+  private let parameters = Mutex<[String: String]>([:])
+
+  func run(_ request: ProcessRequest) throws -> ProcessResult {
+    guard request.program == "aws" else { return try LocalMachine().run(request) }
+    try #require(request.arguments.starts(with: ["ssm", "put-parameter"]))
+    let options = Dictionary(zip(request.arguments, request.arguments.dropFirst())) { first, _ in first }
+    let name = try #require(options["--name"])
+    parameters.withLock { $0[name] = options["--value"] }
+    return ProcessResult(status: 0)
+  }
+
+  /// The parameters in which the operator of a profile's cluster stores a bundle, by name.
+  static func upload(_ bundle: String, of profile: String) throws -> [String: String] {
+    let (scratch, recorder, local) = (try Scratch(), ParameterRecorder(), LocalMachine())
+    let files = try rendering(profile: "cluster: \(Machine.anyCluster)\n\(profile)").files
+    let cluster = try ClusterDescription(json: try #require(files.first { $0.path == ClusterDescription.path }).bytes)
+    try scratch.write(bundle, to: "bundle.sh")
+    let directory = OutputDirectory(script: "\(scratch.url.path)/cluster.sh")
+    let aws = AWSClient(runner: recorder, environment: [:]) { _ in }
+    let (effects, console) = (
+      Effects(processes: recorder, clock: local, terminal: local, environment: [:]), Console(local)
+    )
+    let context = Context(
+      cluster: cluster,
+      history: try directory.history(),
+      files: try RenderedFiles(of: cluster, in: directory),
+      command: .uploadBundle,
+      options: [],
+      directory: directory,
+      scratch: scratch.url.path,
+      account: "123456789012",
+      partition: "aws",
+      region: "eu-west-1",
+      aws: aws,
+      nodes: NodeChannel(
+        cluster: cluster,
+        aws: aws,
+        effects: effects,
+        console: console,
+        scratch: scratch.url.path,
+        script: directory.script
+      ),
+      effects: effects,
+      console: console
+    )
+    let stored: Operator.Bundle? = Operator.Bundle(in: context)
+    try #require(stored).upload()
+    return recorder.parameters.withLock { $0 }
   }
 }

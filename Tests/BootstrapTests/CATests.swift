@@ -76,7 +76,7 @@ struct CATests {
 
   @Test func `a new CA is accepted only if the current one signed it, or on an operator's command`() throws {
     let node = try node()
-    let change = "\(clusterCommands)/OnNode/authority.sh"
+    let change = "\(nodeFunctions)/authority.sh"
     try node.machine.write(String(contentsOfFile: change, encoding: .utf8), to: "/change.sh")
     let run = try node.run(
       """
@@ -121,7 +121,7 @@ struct CATests {
 
   @Test func `a replacement node accepts only the pinned CA or its successor`() throws {
     let node = try node()
-    let change = "\(clusterCommands)/OnNode/authority.sh"
+    let change = "\(nodeFunctions)/authority.sh"
     try node.machine.write(String(contentsOfFile: change, encoding: .utf8), to: "/change.sh")
     let run = try node.run(
       """

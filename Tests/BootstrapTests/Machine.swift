@@ -329,8 +329,8 @@ let supportPath = "/etc/kafka-node/support.sh"
 /// Sources/Generator/Bootstrap/Steps.
 let steps = URL(fileURLWithPath: tests + "/../../Sources/Generator/Bootstrap/Steps").standardized.path
 
-/// The source of cluster.sh.
-let clusterCommands = URL(fileURLWithPath: tests + "/../../Sources/Operate/Operations/Commands").standardized.path
+/// The source of the functions that the operator runs on a node.
+let nodeFunctions = URL(fileURLWithPath: tests + "/../../Sources/Operate/Operations/OnNode").standardized.path
 
 /// The files, by path, that the user-data of a profile's first launch template writes, and its bundle as /bundle.sh.
 func userDataFiles(profile: String) throws -> [String: String] {

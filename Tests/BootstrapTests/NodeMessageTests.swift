@@ -1,38 +1,17 @@
+import AWS
 import Foundation
 import TestSupport
 import Testing
 
 @testable import Operator
 
-/// Gives the messages of the real boot steps to the functions of `cluster.sh` that search them.
+/// Gives the messages of the real boot steps to the code of the operator that searches them.
 ///
-/// If a test fails after a message was reworded, restore the message: `cluster.sh` must also understand the nodes that earlier
+/// If a test fails after a message was reworded, restore the message: the operator must also understand the nodes that earlier
 /// versions launched. `StatusTests` covers the search of a node's code for fixes.
 @Suite(.waiting, .needsMachine)
 struct NodeMessageTests {
-  private static let readers = [
-    "OnNode/on-node", "OnNode/node-changes", "OnNode/access", "Checks/health",
-    "Resources/earlier-volumes", "Resources/lost-volumes", "Backups/restored-data", "OnNode/grants",
-  ]
-
-  /// Stand-ins for what the readers ask AWS: broker 1 runs on i-1, whose serial console is the file /console.
-  private static let standIns = """
-    self=./cluster.sh CLAIMS=yes TRACKS_RESOURCES=yes
-    first() { sed -n 1p; }
-    at_most() { echo "$1"; }
-    aws() { cat /console; }
-    instances() { :; }
-    data_zone() { :; }
-    run_on_instance() { bash -c "${2#sudo }"; }
-    plan_action() { echo "$1 $2"; }
-    volumes() {
-      case $1 in
-        broker) printf '1\\n1\\n' ;;
-        id,instance) echo vol-1 i-1 ;;
-        id) echo vol-2 ;;
-      esac
-    }
-    """
+  private static let readers = ["on-node", "node-changes", "access", "restored-data", "grants"]
 
   /// Starts the containers of a healthy broker, whose host name resolves.
   private static let healthyBroker = """
@@ -40,15 +19,15 @@ struct NodeMessageTests {
     ip link set lo up; ip address add 10.1.1.1/32 dev lo; echo NAME=localhost >> /etc/kafka-node/node.env
     """
 
-  /// Adds the command `cluster FUNCTION ARGUMENT...`, which runs a function of `cluster.sh` with the settings of `call_node`.
+  /// Adds the command `cluster FUNCTION ARGUMENT...`, which runs one of the operator's node functions.
   private func addReaders(to machine: Machine) throws {
     let paths =
       ["\(steps)/Kafka/kafka.sh", "\(steps)/Security/split-acls.sh"]
-      + Self.readers.map { "\(clusterCommands)/\($0).sh" }
+      + Self.readers.map { "\(nodeFunctions)/\($0).sh" }
     let functions = try paths.map { try String(contentsOfFile: $0, encoding: .utf8) }.joined()
     try machine.replace(
       "cluster",
-      by: "set -o pipefail; . /etc/kafka-node/node.env\n\(functions)\n\(Self.standIns)\n\"$@\""
+      by: "set -o pipefail; . /etc/kafka-node/node.env\n\(functions)\n\"$@\""
     )
   }
 
@@ -95,15 +74,12 @@ struct NodeMessageTests {
   @Test func `the waits that restore ends itself are recognized`() throws {
     let pasted = try machine(steps: "disk")
     let claiming = try Machine(profile: Machine.delivered)
-    try addReaders(to: claiming)
     try claiming.connectToEC2(volumes: [])
     for (machine, step) in [(pasted, "disk"), (claiming, "claim")] {
-      let run = try machine.run("cluster is_waiting_for_restore \"$(kafka-node \(step) 2>&1)\"")
-      #expect(run.status == 0, "\(run.output)")
+      let run = try machine.run("kafka-node \(step) 2>&1")
+      #expect(BootErrors.isWaitForRestore(run.output), "\(run.output)")
     }
-    #expect(
-      try pasted.run("cluster is_waiting_for_restore 'step disk failed: /dev/xvdf holds other data.'").status == 1
-    )
+    #expect(!BootErrors.isWaitForRestore("step disk failed: /dev/xvdf holds other data."))
   }
 
   @Test(arguments: [("1 2", ""), ("2 3", "0.log\n")])
@@ -146,11 +122,10 @@ struct NodeMessageTests {
     let run = try machine.run(
       """
       mkdir -p /run/kafka-node/steps; echo would erase > /run/kafka-node/steps/start
-      cluster eval 'instances() { echo i-1; }; call_node() { "${@:2}"; }; log_once() { echo "$*"; }
-        blank_brokers=1 start_blank_brokers'
+      cluster start_without 1 2>&1
       """
     )
-    #expect(run.output == "The blank brokers wait, because broker 3 may have more records. Start it.\n")
+    #expect(LostVolumes.reasonsToWait(in: run.output) == ["broker 3 may have more records"], "\(run.output)")
   }
 
   @Test func `a running step is named`() throws {
@@ -167,11 +142,16 @@ struct NodeMessageTests {
       \(Machine.mount); \(Self.healthyBroker)
       kafka-node directories; touch /data/kafka-data/recovery-point-offset-checkpoint
       echo broker > /no-image; kafka-node boot &> /console
-      cluster print_boot_error i-1; cluster find_causes; echo ---; cluster report_status 1 skip
+      cat /console; echo ---; cluster find_causes; echo ---; cluster report_status 1 skip
       """
     )
-    let expected = #/step start failed: .*manifest unknown.*\nAn image does not exist.*\n---\n((?s).*)/#
-    let report = try #require(run.output.wholeMatch(of: expected), "\(run.output)").1
+    let expected = #/((?s).*)---\nAn image does not exist.*\n---\n((?s).*)/#
+    let (_, console, report) = try #require(run.output.wholeMatch(of: expected), "\(run.output)").output
+    let errors = BrokerAdvice.bootError(onConsole: String(console))
+    #expect(
+      errors.count == 1 && errors[0].wholeMatch(of: /step start failed: .*manifest unknown.*/) != nil,
+      "\(console)"
+    )
     #expect(NodeReport(String(report)).failedService == "boot", "\(report)")
   }
 
@@ -215,15 +195,14 @@ struct NodeMessageTests {
     #expect(run.output.wholeMatch(of: #/1\nup, sees 1, volume \d+%\n[^\n]*user by-hand\n/#) != nil, "\(run.output)")
   }
 
-  @Test func `a blank volume is detached if the node reports an earlier one`() throws {
+  @Test func `the blank volume is recognized if the node reports an earlier one`() throws {
     let machine = try Machine(profile: Machine.delivered)
-    try addReaders(to: machine)
     try machine.connectToEC2(volumes: [
       "vol-2 eu-west-1a available None None 1", "vol-1 eu-west-1a in-use i-1 /dev/sdf 1",
     ])
     try machine.write("vol-1\n", to: "/ec2/tag-kafka-volumes")
     try machine.attach(isEncrypted: false)
-    let run = try machine.run("cluster plan_earlier_volumes")
-    #expect(run.output == "detach vol-1\nuntag vol-1\n")
+    let claim = try machine.run("kafka-node claim 2>&1").output
+    #expect(["vol-1", "vol-2"].map { LaunchCommand.isReportedBlank(ID($0), in: claim) } == [true, false], "\(claim)")
   }
 }

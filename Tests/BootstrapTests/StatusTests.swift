@@ -146,7 +146,7 @@ struct StatusTests {
     let machine = try Machine()
     try machine.write(Self.topics, to: "/partitions")
     try machine.write(
-      String(contentsOfFile: "\(clusterCommands)/OnNode/on-node.sh", encoding: .utf8),
+      String(contentsOfFile: "\(nodeFunctions)/on-node.sh", encoding: .utf8),
       to: "/on-node.sh"
     )
     let run = try machine.run(
@@ -166,7 +166,7 @@ struct StatusTests {
     let run = shell(
       """
       topics() { cat; }
-      eval "$(sed -n '/^list_few_replicas/,/^}/p' '\(clusterCommands)/OnNode/node-changes.sh')"
+      eval "$(sed -n '/^list_few_replicas/,/^}/p' '\(nodeFunctions)/node-changes.sh')"
       list_few_replicas << 'END'
       \(Self.topics)END
       """
@@ -244,7 +244,7 @@ struct StatusTests {
   )
   func cause(example: (message: String, says: String)) throws {
     let machine = try Machine()
-    let functions = try String(contentsOfFile: "\(clusterCommands)/OnNode/on-node.sh", encoding: .utf8)
+    let functions = try String(contentsOfFile: "\(nodeFunctions)/on-node.sh", encoding: .utf8)
     try machine.write(functions, to: "/on-node.sh")
     let run = try machine.run("echo; echo 'x \(example.message)' > /logs; echo > /journal; . /on-node.sh; find_causes")
     #expect(run.output.hasPrefix("\n\(example.says)") && run.output.split(separator: "\n").count == 1, "\(run.output)")
@@ -254,7 +254,7 @@ struct StatusTests {
     let profile = Machine.securedByParameter.replacing("count: 1, host: kafka.", with: "count: 3, host: 'k{id}.")
       .replacing("internal}", with: "internal'}\nuser_data_form: bundle")
     let machine = try Machine(profile: profile)
-    let functions = try String(contentsOfFile: "\(clusterCommands)/OnNode/on-node.sh", encoding: .utf8)
+    let functions = try String(contentsOfFile: "\(nodeFunctions)/on-node.sh", encoding: .utf8)
     try machine.write(functions, to: "/on-node.sh")
     let cluster = try rendering(profile: "cluster: prod\n" + profile).cluster
     let markers = (NodeFix.dataFixes(of: cluster) + NodeFix.bootFixes(of: cluster)).map(\.marker)

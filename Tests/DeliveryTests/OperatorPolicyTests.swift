@@ -173,7 +173,7 @@ import Testing
       for form in cloudformation terraform launch-template; do draw $form --delivery $form; done
       grep -c 'PolicyName: volume-key' output/cloudformation/cloudformation.yaml
       grep -c '"name": "volume-key"' output/terraform/terraform/kafka/main.tf.json
-      grep -c '^BACKUP_KEY_POLICY=.*\(Self.key)' output/launch-template/cluster.sh
+      jq -r .resources.backupKeyPolicy output/launch-template/operator.json | grep -c '\(Self.key)'
       """,
       Self.features
     )

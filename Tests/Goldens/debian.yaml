@@ -1,5 +1,5 @@
 # Debian instead of Amazon Linux.
-# Golden files: broker-1/launch-template.json broker-1/user-data.yaml iam/policy-broker-1.json cluster.sh
+# Golden files: broker-1/launch-template.json broker-1/user-data.yaml iam/policy-broker-1.json operator.json
 extends: fixed-zookeeper.yaml
 cluster: debian
 nodes: {count: 1}

@@ -1,5 +1,5 @@
 # Fixed ids, with ZooKeeper.
-# Golden files: broker-1/docker-compose.yml broker-1/user-data.yaml cluster.json cluster.sh
+# Golden files: broker-1/docker-compose.yml broker-1/user-data.yaml cluster.json operator.json
 cluster: fixed-zookeeper
 release: 5.3.1
 nodes: {count: 3, host: 'kafka-{id}.example', zones: [ap-northeast-2a, ap-northeast-2b, ap-northeast-2c]}

@@ -1,5 +1,5 @@
 # A secured node on the oldest release, with every service, custom users, and no container running as root.
-# Golden files: README.md SECURITY.md acls broker-1/docker-compose.yml broker-1/user-data.yaml cluster.sh topology.svg
+# Golden files: README.md SECURITY.md acls broker-1/docker-compose.yml broker-1/user-data.yaml operator.json topology.svg
 cluster: secured-zookeeper
 release: 5.3.1
 nodes: {count: 1, host: kafka.example.com}

@@ -103,10 +103,10 @@ extension ClusterScriptTests {
       \(Self.snapshots)
       cat > lab/replies << 'END'
       if [ "$2" = describe-stacks ] && [ -s "$LAB/state" ]; then
-        head -n 1 "$LAB/state"
+        "$real" "$@" | jq --arg state "$(head -n 1 "$LAB/state")" '.Stacks[0].StackStatus = $state'
         exec sed -i 1d "$LAB/state"
       fi
-      if [[ $* = *disableApiTermination* ]] && [ "${PROTECTED-}" ]; then exec echo True; fi
+      if [[ $* = *disableApiTermination* ]] && [ "${PROTECTED-}" ]; then exec echo '{"DisableApiTermination": {"Value": true}}'; fi
       END
       draw --set nodes.count=4
       cluster launch --no-wait
@@ -156,8 +156,8 @@ extension ClusterScriptTests {
       cluster.sh: INSTANCE has termination protection. To turn it off, run: aws ec2 modify-instance-attribute --region ap-northeast-2 \
       --instance-id INSTANCE --no-disable-api-termination
       """,
-      "denied restore": "cluster.sh: An error occurred (UnauthorizedOperation): You are not authorized",
-      "denied replace": "cluster.sh: An error occurred (UnauthorizedOperation): You are not authorized",
+      "denied restore": "An error occurred (UnauthorizedOperation): You are not authorized",
+      "denied replace": "An error occurred (UnauthorizedOperation): You are not authorized",
       "volumes": "4",
       "removed broker": "Broker 4 is not restored, because it is no longer in the profile.",
       "untaggings": "1",
@@ -282,9 +282,9 @@ extension ClusterScriptTests {
         aws dlm get-lifecycle-policy --policy-id $policy | grep -oE '"Interval": '$days | named retention
       done
       # Only the plan's call fails.
-      fault 'dlm get-lifecycle-policy *Days*' 'An error occurred (InternalServerException)'
+      echo 'if [ $2 = get-lifecycle-policy ]; then rm $LAB/replies; echo "An error occurred (InternalServerException)" >&2; exit 254; fi' > lab/replies
       draw --set backup.days=1
-      failed cluster launch --no-wait | grep -o 'its retention was not changed' | named 'failed plan'
+      failed cluster launch --no-wait | grep -o 'the plan did not show' | named 'failed plan'
       aws dlm get-lifecycle-policy --policy-id $policy | grep -o '"Interval": 30' | named 'retention after the failure'
       # Root volumes are not tagged.
       marked | named 'tagged volumes'
@@ -303,7 +303,7 @@ extension ClusterScriptTests {
       """,
       "calls": "dlm create-lifecycle-policy\ndlm update-lifecycle-policy",
       "retention": "\"Interval\": 7\n\"Interval\": 30",
-      "failed plan": "its retention was not changed",
+      "failed plan": "the plan did not show",
       "retention after the failure": "\"Interval\": 30",
       "tagged volumes": "3",
       "calls without backups": "dlm delete-lifecycle-policy",

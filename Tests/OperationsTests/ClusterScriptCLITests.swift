@@ -131,7 +131,7 @@ extension ClusterScriptTests {
       """
       \(Self.snapshots)
       \(Self.expiring)
-      # These calls are in a background job, behind an ignored error, in a subshell, or have their errors redirected.
+      # These calls are in a background job, or behind an error that is tolerated.
       expiring 'service-quotas *' launch
       expiring 'dlm *' launch
       expiring 'ssm send-command*' launch
@@ -158,7 +158,8 @@ extension ClusterScriptTests {
       "roll at ssm send-command*": Self.resumption,
       "restore at ec2 wait instance-terminated*": Self.resumption,
       "replace at ec2 wait instance-terminated*": "1 To resume, sign in again, then run SELF launch.",
-      "launch at ssm delete-parameter*": "0 The command has finished; sign in again before the next one.",
+      "launch at ssm delete-parameter*":
+        "0 Could not release the lock. The next command on this machine will take it over.",
       "other advice": "",
       "instances": "3",
     ])

@@ -60,12 +60,13 @@ extension ClusterScriptTests {
       role=kafka-$CLUSTER$(basename -s .json output/$CLUSTER/iam/policy*.json | sed -n '1s/policy//p')
       aws iam create-role --role-name $role --assume-role-policy-document file://output/$CLUSTER/iam/trust.json > /dev/null
       group=$(aws ec2 create-security-group --group-name kafka-$CLUSTER --vpc-id $VPC --description web --query GroupId --output text)
-      failed cluster launch | cut -d ' ' -f 2-5 | named role
+      failed cluster launch | cut -d ' ' -f 2-5 | named 'security group'
       echo 123456789012 ap-northeast-2 > output/$CLUSTER/launched-in
       cluster --yes delete > /dev/null
-      aws iam delete-role --role-name $role
-      failed cluster launch | cut -d ' ' -f 2-5 | named 'security group'
+      aws ec2 describe-security-groups --group-ids $group > /dev/null
       aws ec2 delete-security-group --group-id $group > /dev/null
+      failed cluster launch | cut -d ' ' -f 2-5 | named role
+      aws iam delete-role --role-name $role
       """,
       "by-name",
       "data: {claim: true}"
@@ -83,7 +84,7 @@ extension ClusterScriptTests {
       : > lab/calls
       volumes > data
       # The deployed template differs from the rendered one.
-      echo '[ $2 != get-template ] || { "$real" "$@" | sed "s/Policy: Retain.*/Policy: Delete/"; exit; }' > lab/replies
+      echo '[ $2 != get-template ] || { "$real" "$@" | sed "s/Policy: Retain[A-Za-z]*/Policy: Delete/g"; exit; }' > lab/replies
       failed cluster --yes delete | cut -d , -f 1 | named 'deletion policy'
       rm lab/replies
       aws autoscaling create-auto-scaling-group --auto-scaling-group-name mine --min-size 0 --max-size 1 --desired-capacity 1 \\

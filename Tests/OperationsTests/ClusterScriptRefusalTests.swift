@@ -25,7 +25,7 @@ extension ClusterScriptTests {
     outcome.expectResults([
       "attached elsewhere":
         "cluster.sh: VOLUME is attached to INSTANCE, which is not part of this cluster. Detach it first.",
-      "not created": "cluster.sh: EC2 returned no snapshot of VOLUME, \(consequence)",
+      "not created": "cluster.sh: aws ec2 create-snapshot returned an unexpected reply.",
       "not listed": "cluster.sh: EC2 no longer lists the snapshot SNAPSHOTS, \(consequence)",
       "deleted": "",
     ])
@@ -149,7 +149,7 @@ extension ClusterScriptTests {
       cat > lab/replies << 'END'
       if [[ $2 = describe-stacks ]] && grep -q '^Plan:' "$LAB/said"; then
         rm "$LAB/replies"
-        world cloudformation deploy --stack-name kafka-shop --template-file cloudformation.yaml --capabilities CAPABILITY_IAM \\
+        world cloudformation deploy --stack-name kafka-shop --template-file output/shop/cloudformation.yaml --capabilities CAPABILITY_IAM \\
           --parameter-overrides $(sed -n 's/.*Parameters: //p' "$LAB/said") > /dev/null
       fi
       END

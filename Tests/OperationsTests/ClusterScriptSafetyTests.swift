@@ -63,7 +63,7 @@ extension ClusterScriptTests {
       volumes > data
       printf '%s\\n' pending pending error > lab/states
       echo 'if [[ $2 = describe-snapshots ]] && grep -q create-snapshot "$LAB/calls"; then
-        "$real" "$@" | sed "/^2/s/completed/$(head -n 1 "$LAB/states")/"
+        "$real" "$@" | jq --arg state "$(head -n 1 "$LAB/states")" ".Snapshots[1].State = \\$state"
         sed -i 1d "$LAB/states"
         exit
       fi' > lab/replies

@@ -69,7 +69,7 @@ import Testing
     return try #require(LocalAWS.shared).shell(
       """
       export LAB=$PWD/lab CLUSTER=\(name) PATH=\(LocalAWS.commands):$PATH PATIENCE=0 CALM=0 AWS_MAX_ATTEMPTS=1
-      \(hasTerraform ? "export -f terraform; export TF_CLI_ARGS_apply='-auto-approve -no-color'" : "")
+      \(hasTerraform ? "export TF_CLI_ARGS_apply='-auto-approve -no-color'" : "")
       draw() {
         if grep -q cloudformation cluster.yaml; then
           # As with a profile from `init`, the script looks up the VPC and its subnets.

@@ -1,3 +1,5 @@
+import Foundation
+import Operations
 import TestSupport
 import Testing
 
@@ -11,10 +13,12 @@ import Testing
     let outcome = try scratch.run(["render", "c.yaml"])
     #expect(outcome.status == 0, "\(outcome.errors)")
     try scratch.write("client secret\n1 other\n", to: "etc/keys/passwords")
+    try scratch.write("", to: "etc/node.env")
+    let script = try ClusterDescription(json: Array(scratch.data("output/shop/operator.json"))).nodeScript
+    try scratch.write(script, to: "node.sh")
     let functions = """
-      set -o pipefail
-      MOUNT=$PWD/data BROKERS=1 RELEASE=\(release) BOOTSTRAP='broker:29094 --command-config /etc/client.properties'
-      sed -n '/^# BEGIN node/,/^# END node/p' output/shop/cluster.sh | sed "s:/etc/kafka-node:$PWD/etc:; s:/run/:$PWD/:" > functions
+      MOUNT=$PWD/data BOOTSTRAP='broker:29094 --command-config /etc/client.properties'
+      sed "s:/etc/kafka-node:$PWD/etc:; s:/run/:$PWD/:" node.sh > functions
       . ./functions
       tool() {
         if [ "$1" = timeout ]; then shift 2; fi

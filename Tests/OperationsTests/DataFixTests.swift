@@ -145,7 +145,7 @@ extension ClusterScriptTests {
       draw --set release=8.4.1
       roll_plan | grep '^[0-9]' | named plan
       said 'When the last stage of the current change is done' | named advice
-      echo "stage $(sed -n "s/^STAGE='*\([0-9]*\).*/\1/p" output/shop/cluster.sh) done" >> output/shop/launched-in
+      echo "stage $(jq .stage.number output/shop/operator.json) done" >> output/shop/launched-in
       roll_plan | grep '^[0-9]' | named 'plan after the stage'
       """#
     )

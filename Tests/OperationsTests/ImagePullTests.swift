@@ -74,7 +74,7 @@ import Testing
   func `only a broker that keeps exiting loses its 15 minutes`(exits: String, seconds: Int) throws {
     let outcome = try Scratch().shell(
       """
-      . \(Scratch.checkout.path)/Sources/Operate/Operations/Commands/OnNode/node-changes.sh
+      . \(Scratch.checkout.path)/Sources/Operate/Operations/OnNode/node-changes.sh
       unset SECONDS; SECONDS=0
       sleep() { SECONDS=$((SECONDS + $1)); }
       is_registered() { false; }

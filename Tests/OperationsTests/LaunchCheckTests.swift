@@ -14,9 +14,9 @@ import Testing
       get-account-* | get-service-quota | get-ebs-*) AWS_SESSION_TOKEN=ask-$AWS_SESSION_TOKEN "$real" "$@" 2> /dev/null || true ;;
     esac
     case $2 in
-      get-account-plan-state) exec echo "${PLAN-PAID}" ;;
-      get-service-quota) exec echo "${QUOTA-9999.0}" ;;
-      get-ebs-default-kms-key-id) exec echo "${DEFAULT_KEY-alias/aws/ebs}" ;;
+      get-account-plan-state) exec jq -n --arg plan "${PLAN-PAID}" '{accountPlanType: $plan}' ;;
+      get-service-quota) exec jq -n "{Quota: {Value: ${QUOTA-9999.0}}}" ;;
+      get-ebs-default-kms-key-id) exec jq -n --arg key "${DEFAULT_KEY-alias/aws/ebs}" '{KmsKeyId: $key}' ;;
       create-* | deploy | run-instances) echo "launched: $*" >&2 && exit 254 ;;
     esac
 
@@ -69,7 +69,7 @@ import Testing
       "check-types",
       """
       \(Self.withDNS)
-      PLAN=FREE QUOTA=1.0 launch --set 'nodes.zones=[us-east-1e]' | sed -E 's/with [0-9]+ in/with N in/; s/value [0-9]+$/value N/'
+      IGNORED='outbound access' PLAN=FREE QUOTA=1.0 launch --set 'nodes.zones=[us-east-1e]' | sed -E 's/with [0-9]+ in/with N in/; s/value [0-9]+$/value N/'
       PLAN=FREE launch --set instance.type=m7i-flex.large
       """
     )

@@ -31,11 +31,12 @@ import Testing
       """
       copy --set backup.days=1
       staging launch --no-wait || grep -o 'shop already has the ID' lab/said
-      # Earlier versions had no such check.
-      cp output/staging/cluster.sh current
-      sed -i '/^  check_id_unused/d; /^  make_backup$/d' output/staging/cluster.sh
+      # Earlier versions had no such check, and left the backups to the policy that they found.
+      data=$(volumes)
+      aws ec2 delete-tags --resources $data --tags Key=kafka-cluster-id
       staging launch --no-wait
-      cp current output/staging/cluster.sh
+      aws ec2 create-tags --resources $data --tags Key=kafka-cluster-id,Value=gy7n4qFqFUGrh-S7O1QHdA
+      aws dlm delete-lifecycle-policy --policy-id $(aws dlm get-lifecycle-policies --output text --query "Policies[?Tags.\\"kafka-cluster\\"=='staging'].PolicyId")
       cluster delete --dry-run | grep -o 'staging has the same ID, and depends'
       staging launch --no-wait
       days
@@ -109,11 +110,11 @@ import Testing
       for command in launch 'delete --yes'; do failed cluster $command | grep -o 'cannot verify'; done
       fault 'ec2 describe-instance-attribute*userData*' 'An error occurred (UnauthorizedOperation)'
       failed cluster stop --yes | grep -om 1 UnauthorizedOperation
-      rm lab/fail output/*/broker*/user-data.yaml; failed cluster delete --yes | grep -o 'cannot verify'
+      rm lab/fail output/*/broker*/user-data.yaml; failed cluster delete --yes | grep -o 'user-data.yaml is missing'
       """
     )
     #expect(
-      outcome.output == "cannot verify\ncannot verify\nUnauthorizedOperation\ncannot verify\n",
+      outcome.output == "cannot verify\ncannot verify\nUnauthorizedOperation\nuser-data.yaml is missing\n",
       "\(outcome.errors)"
     )
   }

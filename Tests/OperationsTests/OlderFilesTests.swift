@@ -73,20 +73,6 @@ extension ClusterScriptTests {
     ])
   }
 
-  @Test func `a template is recognized although AWS returns question marks for other characters than ASCII`() throws {
-    let scratch = try rendered(profile("shop", "delivery: [cloudformation]\ninstance: {tags: {Owner: Jürgen}}"))
-    let outcome = try scratch.shell(
-      """
-      deployed_template=$(sed 's/ü/?/' output/shop/cloudformation.yaml)
-      "$PROGRAM" render *.yaml --set broker.log.retention.hours=72
-      eval "$(grep -E '^(EARLIER_USER_DATA=|hash_text)' output/shop/cluster.sh)"
-      . '\(Scratch.checkout.path)/Sources/Operate/Operations/Commands/Checks/older-files.sh'
-      cd output/shop && is_template_descended && ! deployed_template=other is_template_descended
-      """
-    )
-    #expect(outcome.status == 0, "\(outcome)")
-  }
-
   @Test(.enabled(if: hasAWS, missingAWS), arguments: tracked)
   func `older files ask before they open a port or attach a policy, and never shrink a volume`(form: String) throws {
     let outcome = try run(
@@ -115,41 +101,5 @@ extension ClusterScriptTests {
       """,
       "smaller volume": "EBS cannot shrink it",
     ])
-  }
-
-  @Test(arguments: [
-    ("", "LOG_RETENTION_MS: 3600000", "records older than 1 hour, which it now keeps for 7 days"),
-    (
-      "LOG_RETENTION_MS: '-1'", "LOG_RETENTION_HOURS: 720",
-      "older than 30 days, which it now keeps for an unlimited time"
-    ),
-    ("LOG_RETENTION_HOURS: 1", "LOG_RETENTION_MINUTES: 90", ""),
-    ("", "LOG_RETENTION_BYTES: 5000000000", "larger than 5000000000 bytes"),
-    ("LOG_CLEANUP_POLICY: compact", "", "old records, where it now keeps the latest"),
-    ("", "LOG_CLEANUP_POLICY: compact,delete", "all but the latest record"),
-    ("OFFSETS_RETENTION_MINUTES: 43200", "", "after 7 days instead of 30 days"),
-    ("MIN_INSYNC_REPLICAS: 2", "", "a write will need 1 instead of 2"),
-    ("", "MIN_INSYNC_REPLICAS: 2", ""),
-    ("", "UNCLEAN_LEADER_ELECTION_ENABLE: 'true'", "not in sync can become the leader"),
-    ("AUTHORIZER_CLASS_NAME: a", "", "GET ACCESS without an ACL"),
-    ("AUTHORIZER_CLASS_NAME: a", "AUTHORIZER_CLASS_NAME: a\n      KAFKA_SUPER_USERS: User:b", "User:b GETS ACCESS"),
-    ("", "AUTHORIZER_CLASS_NAME: a\n      KAFKA_SUPER_USERS: User:b", ""),
-  ])
-  func `the plan states the consequence of a broker setting`(old: String, new: String, words: String) throws {
-    let scratch = try Scratch()
-    for (path, setting) in [("old.yml", old), ("broker-1/docker-compose.yml", new)] {
-      let line = setting.isEmpty ? "KAFKA_NODE_ID: 1" : "KAFKA_\(setting)"
-      try scratch.write("services:\n  broker:\n    environment:\n      \(line)\n", to: path)
-    }
-    let outcome = try scratch.shell(
-      """
-      for part in differences older-files; do . '\(Scratch.checkout.path)'/Sources/Operate/Operations/Commands/*/$part.sh; done
-      plan_risk() { echo "$*"; }; plan_question() { touch asked; }
-      plan_broker_risks 1 "$(< old.yml)"
-      """
-    )
-    #expect(outcome.output.count { $0 == "\n" } == (words.isEmpty ? 0 : 1) && outcome.errors.isEmpty, "\(outcome)")
-    #expect(words.isEmpty || outcome.output.contains(words), "\(outcome.output)")
-    #expect(scratch.exists("asked") == outcome.output.contains("Kafka will DELETE"))
   }
 }

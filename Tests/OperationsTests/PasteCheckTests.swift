@@ -204,12 +204,13 @@ import Testing
       """
       touch lab/no-claim
       placement() { running "join(' ', [Tags[?Key == 'kafka-broker-id'] | [0].Value, Placement.AvailabilityZone])" | sort | xargs; }
-      printf 'us-east-1%s\\n' b c d f > offered
-      echo "if [[ \\$* = *InstanceTypeOfferings*.[[]Location* ]]; then cat $PWD/offered; exit; fi" > lab/replies
+      offer() { jq -n '{InstanceTypeOfferings: [{InstanceType: ("m5.large", "t3.small"), Location: ("us-east-1" + $ARGS.positional[])}]}' --args "$@" > offered; }
+      offer b c d f
+      echo "if [[ \\$2 = describe-instance-type-offerings ]]; then cat $PWD/offered; exit; fi" > lab/replies
       draw; sed -i 's/count: 1/count: 3/; s/, zones: .us-east-1a.//' cluster.yaml
       "$PROGRAM" render cluster.yaml --not-launched &> log
       administrator launch; placement
-      printf 'us-east-1%s\\n' a b c d f > offered
+      offer a b c d f
       cluster replace 2; placement
       """
     )

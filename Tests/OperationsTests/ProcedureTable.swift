@@ -35,7 +35,7 @@ enum ProcedureTable {
   static let explanations: Set<String> = [
     "Recover or delete a cluster", "What a power loss costs", "Change a cluster", "Before the launch", "Security",
     "Report a vulnerability", "Threat model", "Who can read the CA", "Accepted risks",
-    "What the operator's policy allows", "Pasted clusters", "Narrow or extend it",
+    "What the operator's policy allows", "Pasted clusters", "Narrow or extend it", "What to approve",
   ]
 
   private static let allInstances: String = "instances 1 2 3"
@@ -322,10 +322,7 @@ enum ProcedureTable {
         fi
         """,
       changes: "instances 1 2 3, volumes 2"
-    ),
-    Row(
-      title: "Review `cluster.sh`",
-      script: "cp output/$CLUSTER/cluster.sh approved.sh; eval \"$(block text 1)\"; [ -e current/replace.sh ]"
-    ),
+    )
+
   ]
 }

@@ -6,7 +6,7 @@ import Testing
 struct RenewalTests {
   private func run(_ script: String) throws -> String {
     let commands = URL(filePath: #filePath).deletingLastPathComponent()
-      .appending(path: "../../Sources/Operate/Operations/Commands/OnNode/authority.sh").standardized.path
+      .appending(path: "../../Sources/Operate/Operations/OnNode/authority.sh").standardized.path
     let outcome = try Scratch().shell(
       """
       set -u; CLUSTER=test CLIENT_MECHANISM=SCRAM-SHA-512; . \(commands)

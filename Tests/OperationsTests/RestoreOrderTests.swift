@@ -271,26 +271,4 @@ import Testing
       "\(outcome.errors)"
     )
   }
-
-  @Test(arguments: [
-    ("1", "VOTERS=1", ""), ("1 2", "VOTERS=1", "1"), ("3 1 2", "VOTERS='1 2 3'", "1 2"),
-    ("1 2 3 4", "VOTERS='1 2 3'", "2 3"), ("5 2 4 1 3", "VOTERS='1 2 3 4 5'", "1 3 4"),
-    ("1 2 3", "VOTERS='1 2 3' DYNAMIC_QUORUM=yes", "1 3"), ("2 3 1", "VOTERS='1 2 3' DYNAMIC_QUORUM=yes", "1 3"),
-  ])
-  func `a bare majority with the newest voter starts first`(oldestFirst: String, settings: String, early: String) throws
-  {
-    let outcome = try #require(LocalAWS.shared).shell(
-      """
-      cd '\(Scratch.checkout.path)/Sources/Operate/Operations/Commands'
-      eval "$(sed -n '/^select_rows/,/^}/p; /^first()/p' Core/head.sh)"
-      . Backups/backups.sh; . Backups/start-order.sh
-      time=T BROKERS=$(printf '%s\\n' \(oldestFirst) | sort | xargs) DYNAMIC_QUORUM='' \(settings)
-      BACKUPS=$(printf '%s\\n' \(oldestFirst) | awk '{print "T", $1, "snap 1 T vol None 03:00:07." NR, "None daily"}')
-      choose_start_order
-      echo "$early_brokers"
-      """,
-      in: try Scratch()
-    )
-    #expect(outcome.output == "\(early)\n", "\(outcome.errors)")
-  }
 }

@@ -1,16 +1,19 @@
 import Foundation
+import Operations
 import TestSupport
 import Testing
 
-/// What can be checked in `cluster.sh` without an AWS API.
+/// What can be checked in `cluster.sh` and the nodes' scripts without an AWS API.
 @Suite(.waiting) struct ScriptTextTests {
-  @Test func `the script uses only bash 3.2 and the tools of macOS`() throws {
+  private static let sources = "\(Scratch.checkout.path)/Sources/Operate"
+
+  @Test func `the scripts for the operator's machine use only bash 3.2 and the tools of macOS`() throws {
     let newer =
       #"mapfile|readarray|\|&|&>>|(declare|local) -[An]|\$\{[a-zA-Z_]+(,|\^|@)|wait -n|\[\[ -v|;&|command aws"#
     let ofGNU = "date (-u )?(-d|--)|sed (-i|-r)|grep -[a-zA-Z]*P|xargs -r|stat -c|readlink -f|sort -V|head -c -"
-    // Lines that call Docker run on a node.
+    // A CA in Parameter Store is edited on that machine. Lines that call Docker run on a node.
     let outcome = try Scratch().shell(
-      "grep -nE '\(newer)|\(ofGNU)' \(Scratch.checkout.path)/Sources/Operate/Operations/Commands/*/*.sh | grep -vE ':[0-9]+:#|docker'"
+      "grep -nE '\(newer)|\(ofGNU)' \(Self.sources)/Operations/{cluster,variables,OnNode/authority}.sh | grep -vE ':[0-9]+:#|docker'"
     )
     #expect(outcome == Outcome(status: 1, bytes: Data(), errors: ""))
   }
@@ -29,19 +32,19 @@ import Testing
     let bare = try scratch.shell(
       """
       mkdir bin
-      for tool in awk bash dirname echo grep hostname mkdir mktemp mv readlink rm sed wc xargs; do ln -s "$(type -P $tool)" bin; done
       PATH=$PWD/bin output/kraft-dev/cluster.sh roll
       """
     )
-    #expect(bare.errors == "cluster.sh: openssl is required but was not found.\n")
+    #expect(bare.errors == "cluster.sh: aws is required but was not found.\n")
     let help = try scratch.shell("cd output; bash kraft-dev/cluster.sh status --help")
     #expect(help.status == 0 && help.output.contains("\n  status\n    Print one line for each broker"))
     let start = try scratch.shell("trap '' PIPE; output/kraft-dev/cluster.sh --help | head -n 2")
     #expect(start.output.contains("\ncommands: launch replace ") && !start.errors.contains("unknown option"))
   }
 
-  @Test func `a script is settings and whole source files, defines all that it uses, and passes shellcheck`() throws {
-    let outcome = try Scratch().shell(
+  @Test func `every cluster has the same short script, and its node functions define all that they use`() throws {
+    let scratch = try Scratch()
+    let rendering = try scratch.shell(
       #"""
       set -e
       checkout=\#(Scratch.checkout.path)
@@ -52,26 +55,52 @@ import Testing
         echo "{cluster: $1, delivery: [cloudformation], $2}" > "$1.yaml"
         render "$1.yaml"
         render "$1.yaml" "${@:3}"
-        grep -q "^STAGE='1'" "output/$1/cluster.sh" || echo "$1 has no stage"
+        jq -e '.stage.number == 1' "output/$1/operator.json" > /dev/null || echo "$1 has no stage"
       }
       nodes="host: 'kafka-{id}.shop.internal', zones: [us-east-1a]"
       stage growth "release: 8.3.0, security: {}, metrics: {}, topics: {orders: {partitions: 1}}, nodes: {count: 1, $nodes}" --set nodes.count=3
       stage migration "release: 7.9.8, services: [zookeeper, broker], nodes: {count: 3, $nodes}" --set migration=controllers \
         --set kafka_cluster_id=KW5G_gHGGG2lmAZFYR_8Ww
       stage security "release: 8.3.0, nodes: {count: 3, $nodes}" --set security.plaintext=everybody
-      python3 "$checkout/Tests/OperationsTests/check_scripts.py" */*/cluster.sh
-      # One of each way to deploy, since each takes several seconds.
-      shellcheck output/growth/cluster.sh prod/*/cluster.sh $(grep -l '^# ==> terraform.sh' */*/cluster.sh | sed -n 1p)
+      ls */*/operator.json > descriptions
+      """#
+    )
+    #expect(rendering.status == 0 && rendering.output.isEmpty, "\(rendering)")
+    for path in try scratch.read("descriptions").split(separator: "\n").map(String.init) {
+      let script = try ClusterDescription(json: Array(scratch.data(path))).nodeScript
+      try scratch.write(script, to: path.replacing("operator.json", with: "node.sh"))
+    }
+    let outcome = try scratch.shell(
+      #"""
+      set -e
+      for script in */*/cluster.sh; do cmp "$script" output/growth/cluster.sh; done
+      (($(wc -l < output/growth/cluster.sh) <= 40))
+      python3 '\#(Scratch.checkout.path)/Tests/OperationsTests/check_scripts.py' */*/node.sh
+      shellcheck output/growth/cluster.sh
+      cp '\#(Self.sources)/Operations/OnNode/.shellcheckrc' .
+      # Between them, these have every file of node functions. node.env exists only on a node.
+      shellcheck --exclude=SC1091 output/{growth,migration}/node.sh prod/*/variables.sh
       """#
     )
     #expect(outcome.status == 0 && outcome.output.isEmpty, "\(outcome.output)\(outcome.errors)")
   }
 
+  @Test func `a failed quorum query does not count as a complete set of voters`() throws {
+    let outcome = try Scratch().shell(
+      """
+      set -o pipefail; . '\(Self.sources)/Operations/OnNode/controllers.sh'
+      list_quorum() { false; }; DYNAMIC_QUORUM=yes check_voters 1 2
+      """
+    )
+    #expect(outcome.output == "the controller quorum is unavailable\n", "\(outcome)")
+  }
+
   @Test func `every AWS command in a message has a region`() throws {
     let outcome = try Scratch().shell(
       #"""
-      cat \#(Scratch.checkout.path)/Sources/Operate/Operations/Commands/*/*.sh | grep -oE '(run: |^ *"|log "  )aws [a-z0-9]+ [a-z-]+ .*' > printed
-      [ -s printed ] && ! grep -v -e --region printed
+      grep -rhE '^[^/]*\baws [a-z0-9]+ [a-z]+-' '\#(Self.sources)/Operator' > printed
+      # These variables begin with the option.
+      [ -s printed ] && ! grep -vE -e '--region|aws [a-z0-9]+ [a-z-]+ \\[(](options|region|target)[)]' printed
       """#
     )
     #expect(outcome.status == 0, "\(outcome)")
@@ -87,9 +116,9 @@ import Testing
       hash=$(printf '%s\n' m5.large write_files: '- path: /b' '' 'runcmd: []' | sha256sum | cut -c -8)
       cd ../..
       "$PROGRAM" render cluster.yaml > /dev/null
-      grep ^ACCEPTED_HASHES= output/shop/cluster.sh | grep -oE "\b1:launch:(none|old-$hash)" | sed "s/$hash/HASH/"
+      jq -r .launchHashes output/shop/operator.json | grep -oE "\b1:(none|old-$hash)" | sed "s/$hash/HASH/"
       """#
     )
-    #expect(outcome.output == "1:launch:old-HASH\n", "\(outcome)")
+    #expect(outcome.output == "1:old-HASH\n", "\(outcome)")
   }
 }

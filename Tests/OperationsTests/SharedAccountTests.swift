@@ -109,11 +109,7 @@ func linesInNewAccount(_ script: String) throws -> [String] {
       draw_group; cluster prepare
       cat > lab/replies << 'END'
       if [[ $* = *zones-by-vpc* && $* != *--next-token* ]]; then
-        case $* in
-          *'--output json') echo '{"HostedZoneSummaries": [{"Name": "other.test.", "HostedZoneId": "Z1"}], "NextToken": "two"}' ;;
-          *'[[[NextToken'*) printf 'two\nother.test.\tZ1\n' ;;
-          *) printf 'None\ttwo\n' ;;
-        esac
+        echo '{"HostedZoneSummaries": [{"Name": "other.test.", "HostedZoneId": "Z1"}], "NextToken": "two"}'
         exit
       fi
       END

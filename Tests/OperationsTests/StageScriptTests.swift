@@ -82,6 +82,7 @@ import Testing
       grep -o 'requires quorum.*' lab/said
       grep -v /lock lab/calls || true
       eval "$(sed -n 's/.* has files that fit: //p' lab/said)"
+      draw --set nodes.count=1
       echo 1 > lab/brokers
       cluster --yes restore 2020-12-20 > /dev/null
       has 2020-12-20T03:00

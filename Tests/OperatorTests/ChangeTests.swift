@@ -94,7 +94,7 @@ import Testing
     let aws = try fake.context(on: machine).aws
     #expect(throws: ApprovedPlan.Refusal.self) { try aws.stop([ID("i-1"), ID("i-2")], under: approved) }
     #expect(throws: ApprovedPlan.Refusal.self) {
-      try aws.removeTag("Name", from: [ID<Instance>("i-1")], under: approved)
+      try aws.removeTags("Name", from: [ID<Instance>("i-1")], under: approved)
     }
     try aws.stop([ID("i-1")], under: approved)
     #expect(machine.requests.map(\.arguments) == [["ec2", "stop-instances", "--instance-ids", "i-1"]])
@@ -168,7 +168,7 @@ import Testing
   }
 
   @Test mutating func `a cluster that never becomes healthy times out with its problem`() throws {
-    fake.functions = { function, _ in function == .checkCluster ? .success("broker 3 is down\n") : nil }
+    fake.functions = { function, _ in function == .checkCluster(without: nil) ? .success("broker 3 is down\n") : nil }
     let outcome = try run(MoveCommand(brokers: [1])).outcome
     #expect(
       outcome.errors.ranges(of: "Waiting: broker 3 is down\n").count == 1

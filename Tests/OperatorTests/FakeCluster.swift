@@ -30,10 +30,13 @@ struct FakeCluster: NodeAccess {
     var type = "gp3"
     var size = 100
     var iops = 3000
+    var tags: [String: String?] = [:]
   }
 
   var instances: [Machine] = []
   var volumes: [Disk] = []
+  /// Only a `FakeAccount` lists these.
+  var snapshots: [Copy] = []
   /// A volume that only a request by its id finds.
   var unlisted: Disk?
   /// By instance; a node without an answer is unreachable.
@@ -154,7 +157,8 @@ struct FakeCluster: NodeAccess {
     [
       "VolumeId": volume.id, "State": volume.state, "AvailabilityZone": "us-east-1\(volume.zone)",
       "VolumeType": volume.type, "Size": volume.size, "Iops": volume.iops, "Throughput": 125,
-      "CreateTime": volume.created, "Tags": tags(broker: volume.broker, ["Name": volume.name]),
+      "CreateTime": volume.created,
+      "Tags": tags(broker: volume.broker, volume.tags.merging(["Name": volume.name]) { $1 }),
       "Attachments": volume.instance.map { [["InstanceId": $0]] } ?? [],
     ]
   }

@@ -33,7 +33,7 @@ final class FakeMachine: ProcessRunner, WallClock, Terminal {
   func run(_ request: ProcessRequest) throws -> ProcessResult {
     state.withLock { $0.requests.append(request) }
     if let result = try answer(request) { return result }
-    precondition(!["aws", "ssh"].contains(request.program), "no answer for \(request.arguments)")
+    precondition(!["aws", "ssh", "terraform"].contains(request.program), "no answer for \(request.arguments)")
     return try LocalMachine().run(request)
   }
 

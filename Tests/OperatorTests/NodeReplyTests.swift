@@ -102,7 +102,7 @@ import Testing
       MOUNT=$PWD; mkdir -p .certificates/broker .user-certificates keys; echo 'app secret+/=' > keys/passwords
       openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=app -keyout - > .user-certificates/app.pem
       openssl x509 -in .user-certificates/app.pem | tee .certificates/ca.pem > .certificates/broker/ca.jks
-      eval "$(sed "s:/etc/kafka-node:$PWD:; s:/run/:$PWD/:" '\#(Scratch.checkout.path)/Sources/Operate/Operations/Commands/OnNode/access.sh')"
+      eval "$(sed "s:/etc/kafka-node:$PWD:; s:/run/:$PWD/:" '\#(Scratch.checkout.path)/Sources/Operate/Operations/OnNode/access.sh')"
       pack_client_files app \#(login) broker-1.internal:9094
       """#
     )

@@ -79,7 +79,7 @@ import Testing
     fake.instances.removeLast(2)
     fake.volumes.removeLast(2)
     let states = Mutex<[String]>([])
-    let (draft, _) = try draft(
+    let (draft, machine) = try draft(
       "",
       replies: { request in
         if request.operation == "create-snapshot" { states.withLock { $0 = [result, "pending"] } }
@@ -95,7 +95,9 @@ import Testing
       }
     )
     let volumes = try #require(try LostVolumes(planningIn: draft))
-    let isSaved = (try? volumes.saveRemainingVolumes()) != nil
+    machine.type(["y"])
+    let execution = try #require(try draft.approve())
+    let isSaved = (try? volumes.saveRemainingVolumes(in: execution)) != nil
     #expect(isSaved == (result == "completed") && states.withLock { $0.isEmpty })
   }
 
@@ -151,7 +153,7 @@ import Testing
       edit: { $0.replacing(#/"(admitsLastOperator|createsSecurityGroup)" : false/#) { "\"\($0.1)\": true" } },
       replies: { $0.program == "curl" ? .success(reply) : nil }
     )
-    var group = try #require(try SecurityGroupChanges(in: draft.situation))
+    var group = try #require(try SecurityGroupChanges(in: draft))
     let result = Result { try group.plan(in: draft, hasSessionRole: false) }
     let openings = draft.plan.sentences.filter { $0.hasPrefix("OPEN port 22 ") }
     #expect(((try? result.get()) != nil) == isValid, "\(result)")

@@ -1,4 +1,5 @@
 import Foundation
+import Operations
 import Platform
 import TestSupport
 import Testing
@@ -9,12 +10,16 @@ import Testing
 @Suite(.waiting) struct StoredFilesTests {
   private let scratch: Scratch
 
-  /// operator-1.json is a description of format 1.
-  ///
-  /// Never regenerate it.
   init() throws {
     scratch = try Scratch()
-    let stored = try Data(contentsOf: Scratch.checkout.appending(path: "Tests/OperatorTests/operator-1.json"))
+    try store(format: 1)
+  }
+
+  /// operator-N.json is a description of format N.
+  ///
+  /// Never regenerate one.
+  private func store(format: Int) throws {
+    let stored = try Data(contentsOf: Scratch.checkout.appending(path: "Tests/OperatorTests/operator-\(format).json"))
     try scratch.write(stored, to: "shop/operator.json")
   }
 
@@ -32,14 +37,44 @@ import Testing
     return machine.errors.replacing("\(scratch.url.path)/", with: "")
   }
 
-  @Test func `a description of format 1 opens`() {
+  @Test func `a description of format 2 keeps what a deployment needs`() throws {
+    try store(format: 2)
+    let lifecycle = try ClusterDescription(json: Array(scratch.data("shop/operator.json"))).lifecycle
+    #expect(lifecycle.tool == .cloudFormation && lifecycle.stackParameters.contains { $0.kind == .volume })
+    #expect(lifecycle.images.count == 1 && lifecycle.stage?.steps.isEmpty == false)
+  }
+
+  @Test(arguments: ["launch", "replace", "roll", "relocate", "delete", "restore"])
+  func `a description of format 1 deploys and deletes nothing`(command: String) {
+    #expect(errors(of: command).contains("operator.json is from an earlier version"))
+  }
+
+  @Test func `a command that fails leaves no temporary directory`() throws {
+    try makeDirectory("\(scratch.url.path)/tmp")
+    let machine = FakeMachine { [directory = scratch.url.path] _ in
+      .failure("InternalError with \(try names(in: "\(directory)/tmp").count) directory")
+    }
+    let effects = Effects(
+      processes: machine,
+      clock: machine,
+      terminal: machine,
+      environment: ["TMPDIR": "\(scratch.url.path)/tmp"]
+    )
+    #expect(
+      ClusterOperator(effects: effects).run(script: "\(scratch.url.path)/shop/cluster.sh", arguments: ["status"]) != 0
+    )
+    #expect(try machine.errors.contains("with 1 directory") && scratch.names("tmp") == [], "\(machine.errors)")
+  }
+
+  @Test(arguments: [1, 2]) func `a description of each format opens`(format: Int) throws {
+    try store(format: format)
     #expect(
       errors(of: "logs", "1") == "cluster.sh: no instance is running for broker 1. Check shop/cluster.sh status.\n"
     )
   }
 
   @Test(arguments: [
-    (#"{"format": 2}"#, "has format 2, which a later version of kafka-cloud-init wrote"),
+    (#"{"format": 3}"#, "has format 3, which a later version of kafka-cloud-init wrote"),
     (#"{"format": 1}"#, "is damaged"), ("<<<<<<< HEAD\n", "is damaged"),
   ])
   func `a newer or damaged description is refused`(text: String, message: String) throws {

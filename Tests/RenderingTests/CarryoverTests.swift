@@ -51,7 +51,7 @@ import YAML
     let paths = try changed(Self.profile.replacing("count: 1", with: "count: 3")) {
       $0.quorum = .init(hosts: [1: "k1.a.internal"], voters: [1], isDynamic: false, acceptsVoters: false)
     }
-    #expect(paths.isSuperset(of: [composeFile, "broker-3/docker-compose.yml", "cluster.sh", "README.md"]))
+    #expect(paths.isSuperset(of: [composeFile, "broker-3/docker-compose.yml", "operator.json", "README.md"]))
   }
 
   @Test func `a missing hosted zone changes the user-data and the templates, but not the compose file`() throws {
@@ -76,7 +76,7 @@ import YAML
     #expect(paths.isSuperset(of: ["cloudformation.yaml", module]) && !paths.contains("broker-1/user-data.yaml"))
   }
 
-  @Test func `a possible manual launch changes only the script and the manifest`() throws {
-    #expect(try changed { $0.mayBeLaunchedManually = true } == ["cluster.sh", "operator.json", "cluster.json"])
+  @Test func `a possible manual launch changes only the operator's description and the manifest`() throws {
+    #expect(try changed { $0.mayBeLaunchedManually = true } == ["operator.json", "cluster.json"])
   }
 }

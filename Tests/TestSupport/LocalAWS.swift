@@ -141,20 +141,12 @@ package final class LocalAWS: Sendable {
     let terraform = """
       echo "provider_installation { filesystem_mirror { path = \\"$PROVIDERS\\" } }" > terraformrc
       export TF_CLI_CONFIG_FILE=$PWD/terraformrc
+      TERRAFORM=$(type -P terraform)
+      export TERRAFORM PATH=\(Self.harness)/resident:$PATH
       terraform_alone() (
         [ "${AWS_SESSION_TOKEN-}" ] || as_operator "${DENIED_CALLS%/*}"
-        env terraform "$@"
+        "$TERRAFORM" "$@"
       )
-      resident_terraform() (
-        [ "${AWS_SESSION_TOKEN-}" ] || as_operator "${DENIED_CALLS%/*}"
-        flock 9
-        echo "$AWS_SESSION_TOKEN" > "$LOCAL_AWS/terraform-caller"
-        # Tell the stand-in of the nodes, if there is one, that they may have volumes to claim.
-        if [ "${LAB-}" ]; then trap ': > "$LAB/changed"' EXIT; fi
-        TF_REATTACH_PROVIDERS=$PROVIDER env terraform "$@"
-      ) 9> "$LOCAL_AWS/lock"
-      terraform() { resident_terraform "$@"; }
-      export -f resident_terraform
       """
     let outcome = try scratch.shell(
       "set -eo pipefail\n\(withTerraform ? terraform : "")\n\(script)",
@@ -166,9 +158,6 @@ package final class LocalAWS: Sendable {
         "PROVIDER": withTerraform ? Self.provider?.attachment ?? "" : "", "GOGC": "off",
         // Terraform uses less CPU time with one thread.
         "GOMAXPROCS": "1",
-        // cluster.sh has a heap of 10 MB, which Linux copies and frees faster for each subshell if it is made of huge pages
-        // (the GNU C Library manual, "Memory Allocation Tunables").
-        "GLIBC_TUNABLES": "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=16777216",
         // The other categories of C.UTF-8 equal those of C, and every small program would load a file for each.
         "LC_ALL": "", "LC_CTYPE": "C.UTF-8",
       ]) { $1 }

@@ -1,5 +1,6 @@
 package import Platform
 import Text
+import YAML
 
 #if canImport(FoundationEssentials)
   import FoundationEssentials
@@ -68,6 +69,14 @@ package struct AWSClient: Sendable {
   /// Calls an operation, and returns its reply as the CLI prints it.
   func text(of arguments: [String]) throws -> String { try run(request(arguments + ["--output", "json"])).outputText }
 
+  /// Calls an operation, and returns a part of its reply whose structure isn't fixed.
+  func document(_ key: String, from arguments: [String]) throws -> YAMLNode {
+    guard let document: YAMLNode = YAMLNode(parsing: try text(of: arguments))?[key] else {
+      throw AWSError(message: "aws \(arguments.prefix(2).joined(separator: " ")) returned an unexpected reply.")
+    }
+    return document
+  }
+
   /// Calls an operation whose reply doesn't matter.
   func perform(_ arguments: [String], input: String = "") throws { try run(request(arguments, input: input)) }
 
@@ -80,7 +89,7 @@ package struct AWSClient: Sendable {
   }
 
   @discardableResult
-  private func run(_ request: ProcessRequest) throws -> ProcessResult {
+  func run(_ request: ProcessRequest) throws -> ProcessResult {
     let result: ProcessResult = try runner.run(request)
     if result.isSuccess { return result }
     try ExpiredCredentials.check(result.errorText)

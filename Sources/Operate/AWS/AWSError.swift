@@ -23,6 +23,8 @@ package struct AWSError: Error {
   }
 
   package func has(code: String) -> Bool { message.bytewise.contains(code) }
+
+  package func has(anyOf codes: String...) -> Bool { codes.contains(where: has) }
 }
 
 /// The credentials are expired, invalid or missing.
@@ -49,6 +51,9 @@ package struct ExpiredCredentials: Error {
 package enum Lookup<Value: Sendable>: Sendable {
   case known(Value)
   case unknown(AWSError)
+
+  /// Nil if it is unknown.
+  package var value: Value? { if case .known(let value) = self { value } else { nil } }
 
   /// Catches only `AWSError`, and only if `isTolerable` accepts it.
   package init(tolerating isTolerable: (AWSError) -> Bool = { _ in true }, _ read: () throws -> Value) throws {

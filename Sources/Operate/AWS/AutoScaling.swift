@@ -1,4 +1,6 @@
+import Platform
 import Text
+package import YAML
 
 package struct AutoScalingGroup: Decodable, Sendable, Tagged {
   private struct Suspension: Decodable {
@@ -26,6 +28,9 @@ package struct AutoScalingGroup: Decodable, Sendable, Tagged {
   static let replacingProcesses: [String] = ["Launch", "Terminate", "HealthCheck", "ReplaceUnhealthy"]
 
   package let tags: Tags?
+  private let autoScalingGroupName: String?
+  package let desiredCapacity: Int?
+  package let availabilityZones: [String]?
   package let minSize: Int
   package let maxSize: Int
   /// Several have commas between them.
@@ -39,6 +44,8 @@ package struct AutoScalingGroup: Decodable, Sendable, Tagged {
   private let status: String?
   private let vpcZoneIdentifier: String?
 
+  package var name: String { autoScalingGroupName ?? "" }
+  /// A deleted group keeps its name for some minutes (Auto Scaling API reference, AutoScalingGroup).
   package var isBeingDeleted: Bool { status?.isEmpty == false }
   package var subnets: [ID<Subnet>] { (vpcZoneIdentifier ?? "").bytewise.split(separator: ",").map { ID(String($0)) } }
 
@@ -86,6 +93,42 @@ extension AWSClient {
       "autoscaling", "describe-scaling-activities", "--auto-scaling-group-name", name, "--no-paginate",
     ])
     return reply.activities.first
+  }
+
+  /// False if the CLI is too old for this setting of a new group.
+  ///
+  /// Printing the skeleton makes no request.
+  package func canCreateGroup(with setting: String) throws -> Bool {
+    let skeleton: Lookup<String> = try Lookup {
+      try run(request(["autoscaling", "create-auto-scaling-group", "--generate-cli-skeleton"])).outputText
+    }
+    return skeleton.value.map { !$0.bytewise.contains("AutoScalingGroupName") || $0.bytewise.contains(setting) } ?? true
+  }
+
+  package func createGroup(from request: YAMLNode, in subnets: [ID<Subnet>]) throws {
+    try perform(
+      ["autoscaling", "create-auto-scaling-group", "--cli-input-json", request.argument] + placement(subnets)
+    )
+  }
+
+  /// `size` must not be below the group's capacity, or Auto Scaling would choose an instance to terminate.
+  package func enlarge(group name: String, to size: Int, maxSize: Int, in subnets: [ID<Subnet>]) throws {
+    let sizes: [String] = ["--min-size", "\(size)", "--max-size", "\(maxSize)", "--desired-capacity", "\(size)"]
+    try update(group: name, sizes + placement(subnets))
+  }
+
+  /// Returns false if the CLI is from before November 2023, like Debian 12's, and lacks the option.
+  package func setMaintenancePolicy(_ policy: YAMLNode, ofGroup name: String) throws -> Bool {
+    try ignoring("Unknown options") { try update(group: name, ["--instance-maintenance-policy", policy.argument]) }
+      != nil
+  }
+
+  private func update(group name: String, _ options: [String]) throws {
+    try perform(["autoscaling", "update-auto-scaling-group", "--auto-scaling-group-name", name] + options)
+  }
+
+  private func placement(_ subnets: [ID<Subnet>]) -> [String] {
+    ["--vpc-zone-identifier", subnets.map(\.description).joined(separator: ",")]
   }
 
   /// Lets the group replace failed instances again.

@@ -6,14 +6,21 @@ package struct InstanceType: Decodable, Sendable {
   private enum CodingKeys: String, CodingKey {
     case name = "instanceType"
     case isInFreeTier = "freeTierEligible"
-    case vCpuInfo
+    case vCpuInfo, processorInfo
+  }
+
+  private struct Processor: Decodable {
+    let supportedArchitectures: [String]
   }
 
   package let name: String
   package let isInFreeTier: Bool
   private let vCpuInfo: Processors
 
+  private let processorInfo: Processor?
+
   package var vCPUs: Int { vCpuInfo.defaultVCpus }
+  package var isARM: Bool { processorInfo?.supportedArchitectures.contains { $0 == "arm64" } == true }
 }
 
 extension AWSClient {

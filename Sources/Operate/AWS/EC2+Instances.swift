@@ -11,12 +11,14 @@ package struct Instance: Decodable, Sendable, Tagged {
   package struct Disk: Decodable, Sendable {
     struct EBS: Decodable {
       let volumeID: ID<EBSVolume>
+      let deleteOnTermination: Bool?
     }
 
     package let deviceName: String
     fileprivate let ebs: EBS?
 
     package var volume: ID<EBSVolume>? { ebs?.volumeID }
+    package var isDeletedOnTermination: Bool { ebs?.deleteOnTermination == true }
   }
 
   private struct Named<Name: Decodable & Sendable>: Decodable {
@@ -33,6 +35,20 @@ package struct Instance: Decodable, Sendable, Tagged {
     let threadsPerCore: Int?
   }
 
+  private struct Interface: Decodable {
+    struct Attachment: Decodable {
+      let deleteOnTermination: Bool?
+    }
+
+    struct Association: Decodable {
+      let ipOwnerID: String?
+      let publicIp: String?
+    }
+
+    let attachment: Attachment?
+    let association: Association?
+  }
+
   private struct Group: Decodable {
     let groupID: ID<SecurityGroup>?
     let groupName: String?
@@ -46,7 +62,7 @@ package struct Instance: Decodable, Sendable, Tagged {
     case subnet = "subnetID"
     case profile = "iamInstanceProfile"
     case launchTime, imageID, placement, tags, blockDeviceMappings, securityGroups, metadataOptions
-    case cpuOptions, instanceLifecycle, capacityReservationID
+    case cpuOptions, instanceLifecycle, capacityReservationID, keyName, networkInterfaces, rootDeviceName
     case privateAddress = "privateIpAddress"
     case publicAddress = "publicIpAddress"
     case privateName = "privateDnsName"
@@ -68,6 +84,9 @@ package struct Instance: Decodable, Sendable, Tagged {
   /// EC2 reports an empty name for an instance that has none.
   package let privateName: String?
   package let publicName: String?
+  package let keyName: String?
+  package let rootDeviceName: String?
+  private let networkInterfaces: [Interface]?
   private let namedState: Named<State>
   private let placement: Placement
   private let blockDeviceMappings: [Disk]?
@@ -82,6 +101,13 @@ package struct Instance: Decodable, Sendable, Tagged {
   package var securityGroupNames: [String] { (securityGroups ?? []).compactMap(\.groupName) }
   package var securityGroupIDs: [ID<SecurityGroup>] { (securityGroups ?? []).compactMap(\.groupID) }
   package var vCPUs: Int { (cpuOptions?.coreCount ?? 0) * (cpuOptions?.threadsPerCore ?? 0) }
+  /// The Elastic IP addresses of the network interfaces that are deleted with it.
+  package var elasticAddresses: [String] {
+    (networkInterfaces ?? []).filter {
+      $0.attachment?.deleteOnTermination == true && $0.association?.ipOwnerID != "amazon"
+    }.compactMap(\.association?.publicIp)
+  }
+
   /// False for Spot, reserved and dedicated capacity.
   package var isOnDemand: Bool {
     instanceLifecycle == nil && (capacityReservationID ?? "").isEmpty && placement.tenancy != "host"
@@ -150,7 +176,12 @@ extension AWSClient {
     try instances(matching: [filter("private-ip-address", addresses)])
   }
 
-  private func instances(matching filters: [String]) throws -> [Instance] {
+  /// Those that EC2 still lists, in any state.
+  package func instances(_ ids: [ID<Instance>]) throws -> [Instance] {
+    ids.isEmpty ? [] : try instances(matching: [filter("instance-id", ids)])
+  }
+
+  func instances(matching filters: [String]) throws -> [Instance] {
     struct Reply: Decodable {
       struct Reservation: Decodable {
         let instances: [Instance]
@@ -185,11 +216,12 @@ extension AWSClient {
   }
 
   package func tag<Resource: Tagged>(_ resources: [ID<Resource>], with tag: (key: String, value: String)) throws {
-    try perform(
-      ["ec2", "create-tags", "--resources"] + resources.map(\.description) + [
-        "--tags", "Key=\(tag.key),Value=\(tag.value)",
-      ]
-    )
+    try self.tag(resources, withAll: [tag])
+  }
+
+  package func tag<Resource: Tagged>(_ resources: [ID<Resource>], withAll tags: [(key: String, value: String)]) throws {
+    let options: [String] = ["--tags"] + tags.map { "Key=\($0.key),Value=\($0.value)" }
+    try perform(["ec2", "create-tags", "--resources"] + resources.map(\.description) + options)
   }
 
   /// The checks of the instance and of its host.

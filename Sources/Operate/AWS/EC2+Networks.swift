@@ -85,6 +85,9 @@ package struct NetworkInterface: Decodable, Sendable, Tagged {
   private let privateIpAddresses: [Address]?
   private let attachment: Attachment?
   private let tagSet: Tags?
+  let networkInterfaceID: String?
+  /// Whether a service, such as a load balancer, has created it.
+  let requesterManaged: Bool?
 
   package var tags: Tags? { tagSet }
 
@@ -168,10 +171,14 @@ extension AWSClient {
   }
 
   package func networkInterfaces(in vpc: ID<VPC>) throws -> [NetworkInterface] {
+    try networkInterfaces(matching: filter("vpc-id", [vpc]))
+  }
+
+  func networkInterfaces(matching filter: String) throws -> [NetworkInterface] {
     struct Reply: Decodable {
       let networkInterfaces: [NetworkInterface]
     }
-    let reply: Reply = try call(["ec2", "describe-network-interfaces", "--filters", filter("vpc-id", [vpc])])
+    let reply: Reply = try call(["ec2", "describe-network-interfaces", "--filters", filter])
     return reply.networkInterfaces
   }
 }

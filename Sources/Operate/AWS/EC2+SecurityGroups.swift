@@ -77,6 +77,28 @@ extension AWSClient {
     try securityGroups(selectedBy: ["--filters", filter("group-name", [name]), filter("vpc-id", [vpc])]).first
   }
 
+  /// Those of the groups that exist.
+  package func existingSecurityGroups(among ids: [ID<SecurityGroup>]) throws -> [SecurityGroup] {
+    ids.isEmpty ? [] : try securityGroups(selectedBy: ["--filters", filter("group-id", ids)])
+  }
+
+  package func securityGroups(in vpc: ID<VPC>) throws -> [SecurityGroup] {
+    try securityGroups(selectedBy: ["--filters", filter("vpc-id", [vpc])])
+  }
+
+  /// The ids of all that keeps EC2 from deleting the group (EC2 API reference, DeleteSecurityGroup).
+  package func users(of group: ID<SecurityGroup>) throws -> [String] {
+    let states: String = filter("instance-state-name", ["pending", "running", "stopping", "stopped"])
+    let members: [Instance] = try instances(matching: [filter("instance.group-id", [group]), states])
+    let interfaces: [NetworkInterface] = try networkInterfaces(matching: filter("group-id", [group]))
+    let referrers: [SecurityGroup] = try securityGroups(selectedBy: [
+      "--filters", filter("ip-permission.group-id", [group]),
+    ])
+    return members.map(\.id.description)
+      + interfaces.filter { $0.requesterManaged == true }.compactMap(\.networkInterfaceID)
+      + referrers.map(\.id).filter { $0 != group }.map(\.description)
+  }
+
   private func securityGroups(selectedBy options: [String]) throws -> [SecurityGroup] {
     struct Reply: Decodable {
       let securityGroups: [SecurityGroup]

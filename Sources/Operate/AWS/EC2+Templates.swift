@@ -1,3 +1,6 @@
+import Text
+package import YAML
+
 #if canImport(FoundationEssentials)
   import FoundationEssentials
 #else
@@ -27,13 +30,16 @@ package struct TemplateReference: Decodable, Sendable {
   }
 
   private var id: ID<LaunchTemplate>?
-  private let name: String?
+  package let name: String?
   private var givenVersion: String?
 
   package init(latestOf name: String) { (self.name, givenVersion) = (name, Self.latestVersion) }
 
   /// A number, `$Latest` or `$Default`.
   package var version: String { givenVersion ?? "$Default" }
+
+  /// Its id, or else its name.
+  package var label: String { id?.description ?? name ?? "" }
 
   package var latest: TemplateReference {
     var reference: TemplateReference = self
@@ -51,11 +57,13 @@ package struct TemplateVersion: Decodable, Sendable {
     case name = "launchTemplateName"
     case number = "versionNumber"
     case data = "launchTemplateData"
+    case description = "versionDescription"
   }
 
   package let name: String
   package let number: Int
   package let data: TemplateData
+  package let description: String?
 }
 
 /// The settings in a launch template, or in a request for one.
@@ -74,12 +82,13 @@ package struct TemplateData: Decodable, Sendable {
     case image = "imageID"
     case profile = "iamInstanceProfile"
     case encodedUserData = "userData"
-    case instanceType, metadataOptions, securityGroupIds, networkInterfaces, tagSpecifications
+    case keyName, instanceType, metadataOptions, securityGroupIds, networkInterfaces, tagSpecifications
   }
 
   /// The id of an AMI, or `resolve:ssm:` and the parameter that holds one.
   package let image: String?
   package let instanceType: String?
+  package let keyName: String?
   package let profile: InstanceProfile?
   package let metadataOptions: MetadataOptions?
   package let encodedUserData: String?
@@ -92,6 +101,10 @@ package struct TemplateData: Decodable, Sendable {
     guard let data: TemplateData = try? JSONDecoder.forAWS.decode(Self.self, from: Data(json.utf8)) else { return nil }
     self = data
   }
+
+  package var hasNetworkInterface: Bool { networkInterfaces?.isEmpty == false }
+  /// The values that the instance or its volumes get for a tag.
+  package func values(ofTag key: String) -> [String] { (tagSpecifications ?? []).compactMap { $0.tags?[key] } }
 
   package var fixedAddress: String? { networkInterfaces?.first?.privateIpAddress }
   package var instanceTags: Tags? { tagSpecifications?.first { $0.resourceType == "instance" }?.tags }
@@ -110,6 +123,38 @@ extension AWSClient {
 
   package func allVersions(of template: TemplateReference) throws -> [TemplateVersion] {
     try versions(selectedBy: template.selector)
+  }
+
+  /// All settings of a version, including those that this program doesn't know; nil if it doesn't exist.
+  package func settings(of reference: TemplateReference) throws -> YAMLNode? {
+    let command: [String] = ["ec2", "describe-launch-template-versions"] + reference.selector
+    return try ignoring("NotFound", "does not exist") {
+      try document("LaunchTemplateVersions", from: command + ["--versions", reference.version])
+    }?.items.first?["LaunchTemplateData"]
+  }
+
+  /// Adds a version with the settings in a JSON file.
+  ///
+  /// With `tags`, it creates the launch template.
+  package func addVersion(
+    toTemplate name: String,
+    fromFile path: String,
+    description: String,
+    creatingWith tags: [(key: String, value: String)]?
+  ) throws {
+    let operation: String = tags == nil ? "create-launch-template-version" : "create-launch-template"
+    let options: [String] = ["--version-description", description, "--launch-template-data", "file://\(path)"]
+    try perform(
+      ["ec2", operation, "--launch-template-name", name] + options
+        + (tags.map { tagSpecification(of: "launch-template", $0) } ?? [])
+    )
+  }
+
+  /// The AMI whose id a parameter holds; nil if there is no such parameter, or it holds something else.
+  package func image(inParameter path: String) throws -> ID<Image>? {
+    try parameters(["get-parameters", "--names", path]).compactMap(\.value).first { $0.bytewise.hasPrefix("ami-") }.map(
+      ID.init
+    )
   }
 
   private func versions(selectedBy options: [String]) throws -> [TemplateVersion] {

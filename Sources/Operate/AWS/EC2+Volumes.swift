@@ -64,6 +64,8 @@ package struct Snapshot: Decodable, Sendable, Tagged {
   package let state: State
   package let startTime: Timestamp
   package let volumeID: ID<EBSVolume>
+  /// In GiB.
+  package let volumeSize: Int?
   package let tags: Tags?
 }
 
@@ -85,9 +87,10 @@ extension AWSClient {
     return reply.volumes
   }
 
-  /// Creates a blank volume; `key` is a KMS key other than the account's default.
+  /// Creates a volume, which is blank without a snapshot; `key` is a KMS key other than the account's default.
   package func createVolume(
     in zone: String,
+    from snapshot: ID<Snapshot>?,
     settings: [VolumeSetting],
     isEncrypted: Bool,
     key: String?,
@@ -96,10 +99,24 @@ extension AWSClient {
     struct Reply: Decodable {
       let volumeID: ID<EBSVolume>
     }
-    let encryption: [String] = [isEncrypted ? "--encrypted" : "--no-encrypted"] + option("--kms-key-id", key)
+    // A volume from an encrypted snapshot is always encrypted.
+    let plain: [String] = snapshot == nil ? ["--no-encrypted"] : []
+    let encryption: [String] = (isEncrypted ? ["--encrypted"] : plain) + option("--kms-key-id", key)
     let options: [String] = settings.flatMap(\.arguments) + encryption + tagSpecification(of: "volume", tags)
-    let reply: Reply = try call(["ec2", "create-volume", "--availability-zone", zone] + options)
+    let reply: Reply = try call(
+      ["ec2", "create-volume"] + option("--snapshot-id", snapshot) + ["--availability-zone", zone] + options
+    )
     return reply.volumeID
+  }
+
+  package func waitUntilAvailable(_ volume: ID<EBSVolume>) throws {
+    try perform(["ec2", "wait", "volume-available", "--volume-ids", "\(volume)"])
+  }
+
+  package func attach(_ volume: ID<EBSVolume>, to instance: ID<Instance>, as device: String) throws {
+    try perform([
+      "ec2", "attach-volume", "--device", device, "--instance-id", "\(instance)", "--volume-id", "\(volume)",
+    ])
   }
 
   package func modify(_ volume: ID<EBSVolume>, to settings: [VolumeSetting]) throws {

@@ -56,11 +56,7 @@ extension AWSClient {
   /// Nil if the role has no inline policy of this name.
   package func policy(named name: String, ofRole role: String) throws -> YAMLNode? {
     try ignoring(Self.missingEntity) {
-      let reply: String = try text(of: ["iam", "get-role-policy", "--role-name", role, "--policy-name", name])
-      guard let policy: YAMLNode = YAMLNode(parsing: reply)?.mapping?["PolicyDocument"] else {
-        throw AWSError(message: "aws iam get-role-policy returned an unexpected reply.")
-      }
-      return policy
+      try document("PolicyDocument", from: ["iam", "get-role-policy", "--role-name", role, "--policy-name", name])
     }
   }
 

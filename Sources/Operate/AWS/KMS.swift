@@ -27,6 +27,11 @@ extension AWSClient {
     return reply.keyMetadata
   }
 
+  /// Nil if the key is gone, or may not be read.
+  package func keyIfReadable(_ id: ID<KMSKey>) throws -> KMSKey? {
+    try ignoring("NotFound", "AccessDenied") { try key(id) }
+  }
+
   /// The text of the key's policy, and the principals of its grants.
   package func permissions(on key: ID<KMSKey>) throws -> [String] {
     struct Policy: Decodable {

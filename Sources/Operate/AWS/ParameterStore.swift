@@ -1,6 +1,7 @@
-/// What Parameter Store knows of a parameter, apart from its value.
+/// A parameter; each listing has only some of its properties.
 package struct Parameter: Decodable, Sendable {
   package let name: String
+  package let value: String?
   /// The key that encrypts it, as it was given.
   package let keyID: ID<KMSKey>?
   package let description: String?
@@ -16,7 +17,12 @@ extension AWSClient {
     try parameters(["get-parameters-by-path", "--path", path])
   }
 
-  private func parameters(_ arguments: [String]) throws -> [Parameter] {
+  /// All parameters that are encrypted, without their values.
+  package func secrets() throws -> [Parameter] {
+    try parameters(["describe-parameters", "--parameter-filters", "Key=Type,Values=SecureString"])
+  }
+
+  func parameters(_ arguments: [String]) throws -> [Parameter] {
     struct Reply: Decodable {
       let parameters: [Parameter]
     }

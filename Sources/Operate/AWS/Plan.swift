@@ -3,8 +3,14 @@ import Text
 /// What a command is going to change, and what it must ask first.
 package struct Plan: Sendable {
   /// What needs the user's approval for each resource.
-  package enum Action: Sendable {
-    case stop, suspend, untag, overwrite, revoke, delete
+  package enum Action: Sendable, CaseIterable {
+    case stop, suspend, untag, overwrite, revoke, delete, terminate, detach, disassociate, unprotect
+    /// Runs a change set.
+    case execute
+    /// Removes a resource from Terraform's state.
+    case forget
+    /// Makes a KMS key usable again.
+    case enable
     /// Creates something that takes the place of another, which may be lost or is then hidden.
     case create
   }
@@ -20,7 +26,12 @@ package struct Plan: Sendable {
     /// Nil if only a person can answer.
     package let option: Option?
 
-    package init(_ text: String, answeredBy option: Option? = .yes) { (self.text, self.option) = (text, option) }
+    /// What the user must type in place of a yes.
+    package let answer: String?
+
+    package init(_ text: String, answeredBy option: Option? = .yes, requiring answer: String? = nil) {
+      (self.text, self.option, self.answer) = (text, option, answer)
+    }
   }
 
   package private(set) var sentences: [String] = []
@@ -29,7 +40,10 @@ package struct Plan: Sendable {
 
   package init() {}
 
-  package var deletes: Bool { resources[.delete] != nil || resources[.revoke] != nil }
+  package var deletes: Bool { [.delete, .revoke, .terminate].contains { resources[$0] != nil } }
+
+  /// The resources on which the plan allows this action.
+  package func names(for action: Action) -> [String] { resources[action]?.sorted() ?? [] }
 
   /// Adds a change that destroys nothing, or a consequence of one.
   package mutating func add(_ sentence: String) { if !sentences.contains(sentence) { sentences.append(sentence) } }
@@ -47,29 +61,44 @@ package struct Plan: Sendable {
     add(sentence)
   }
 
-  package mutating func ask(_ text: String, answeredBy option: Option? = .yes) {
-    let question: Question = Question(text, answeredBy: option)
+  package mutating func ask(_ text: String, answeredBy option: Option? = .yes, requiring answer: String? = nil) {
+    let question: Question = Question(text, answeredBy: option, requiring: answer)
     if !questions.contains(question) { questions.append(question) }
   }
 
   /// The only source of an `ApprovedPlan`.
   ///
-  /// `confirm` must throw unless the user says yes.
-  package func approve(confirmingBy confirm: (Question) throws -> Void) rethrows -> ApprovedPlan {
+  /// `confirm` must throw unless the user says yes. What an `earlier` plan of the same command allows stays allowed.
+  package func approve(after earlier: ApprovedPlan? = nil, confirmingBy confirm: (Question) throws -> Void) rethrows
+    -> ApprovedPlan
+  {
     try questions.forEach(confirm)
-    return ApprovedPlan(resources: resources)
+    return ApprovedPlan(resources: resources.merging(earlier?.resources ?? [:]) { $0.union($1) })
+  }
+
+  /// Like `approve`, for a plan that was made while an approved one is applied, and that the user is only told about.
+  ///
+  /// Only with the `joining` actions may it have further resources: those that the command itself has caused to exist.
+  package func approve(within earlier: ApprovedPlan, joining: [Action], confirmingBy confirm: (Question) throws -> Void)
+    throws -> ApprovedPlan
+  {
+    // A resource that the command has just created is now overwritten instead. The call decides whether that needs a plan.
+    for action in Action.allCases where !(joining + [.create, .overwrite]).contains(action) {
+      try earlier.require(action, on: names(for: action))
+    }
+    var limited: Plan = self
+    limited.resources = resources.filter { joining.contains($0.key) }
+    return try limited.approve(after: earlier, confirmingBy: confirm)
   }
 }
 
 /// The permission for the destructive calls that the user has seen.
-///
-/// It can't be extended.
 package struct ApprovedPlan: Sendable {
   package struct Refusal: Error, CustomStringConvertible {
     package let description: String
   }
 
-  private let resources: [Plan.Action: Set<String>]
+  fileprivate let resources: [Plan.Action: Set<String>]
 
   fileprivate init(resources: [Plan.Action: Set<String>]) { self.resources = resources }
 

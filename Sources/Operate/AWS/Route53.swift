@@ -28,6 +28,12 @@ package struct DNSRecord: Decodable, Sendable {
   private let aliasTarget: Alias?
 
   package var host: String { plain(name) }
+  /// The change that deletes it, in the CLI's shorthand syntax; only for an A record with one address.
+  package var deletion: String {
+    let record: String = "Name=\(host),Type=A,TTL=\(ttl ?? 0),ResourceRecords=[{Value=\(values.first ?? "")}]"
+    return "Changes=[{Action=DELETE,ResourceRecordSet={\(record)}}]"
+  }
+
   package var isAddress: Bool { type == "A" }
   /// Whether it answers a query for an IPv4 address.
   package var resolves: Bool { isAddress || type == "CNAME" }
@@ -41,7 +47,7 @@ package struct DNSRecord: Decodable, Sendable {
 /// A name without the final dot.
 ///
 /// Route 53 lists names in lowercase, and an asterisk in octal.
-private func plain(_ name: String) -> String {
+func plain(_ name: String) -> String {
   name.bytewise.split(separator: ".").joined(separator: ".").bytewise.replacing(#"\052"#, with: "*")
 }
 

@@ -1,3 +1,5 @@
+import Text
+
 #if canImport(FoundationEssentials)
   import FoundationEssentials
 #else
@@ -30,6 +32,8 @@ package struct Tags: Decodable, Sendable {
   }
 
   package subscript(key: String) -> String? { values[key] }
+
+  package var keys: [String] { values.keys.sorted() }
 }
 
 /// A resource with tags, which AWS omits from its reply if there are none.
@@ -67,6 +71,9 @@ package struct Timestamp: Comparable, Decodable, Sendable {
     }
     self = time
   }
+
+  /// `text` with the fraction of a second, if AWS has reported one.
+  package var exactText: String { text + rest.prefix(before: "Z").prefix(before: "+") }
 
   /// Such as `2026-12-20`.
   package var day: String { String(text.prefix(10)) }

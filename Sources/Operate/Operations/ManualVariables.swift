@@ -1,5 +1,6 @@
 import Catalog
 package import Cluster
+import Delivery
 import Diagnostics
 import Services
 import Text
@@ -10,17 +11,22 @@ package enum ManualVariables {
   package static let path: String = "variables.sh"
 
   package static func text(of cluster: Cluster) -> String {
-    let ofScript = ClusterScript.awsCLISettings(of: cluster)
+    let ownTags: [Tag] = cluster.tags.map { Tag(key: $0.name.value, value: $0.value.value) }
+    let tags: [String] = (Tag.identity(of: cluster) + ownTags).map {
+      "{\"Key\": \($0.key.jsonQuoted), \"Value\": \($0.value.jsonQuoted)}"
+    }
     let zoneName = cluster.needsDNSRecords ? cluster.commonDomain?.lowercased() : cluster.managedZone
-    let settings: [ClusterScript.Setting] =
+    let settings: [ShellSetting] =
       [
         ("CLUSTER", cluster.name), ("CLUSTER_ID", cluster.explicitClusterID?.value ?? ""),
         ("CLUSTER_REGION", cluster.region ?? ""), ("IDENTITY", cluster.identity.value.rawValue),
-        ClusterScript.flag("HAS_ROLES", cluster.createsIAMRoles), ("VPC", cluster.network.vpc?.value ?? ""),
+        flag("HAS_ROLES", cluster.createsIAMRoles), ("VPC", cluster.network.vpc?.value ?? ""),
         ("GROUP", cluster.securityGroups.first ?? ""), ("ZONE", cluster.existingZoneID ?? ""),
         ("ZONE_NAME", zoneName ?? ""), ("WILDCARD", cluster.managedZone.map { "*.\($0)" } ?? ""),
-      ] + ofScript.filter { ["DEVICE", "TAGS", "BACKUP_TAG"].contains($0.name) }
-    let volumeOptions = ofScript.filter { ["VOLUME", "ENCRYPTED"].contains($0.name) }.map(\.value)
+        ("DEVICE", cluster.data.device), ("TAGS", tags.joined(separator: ", ")),
+        ("BACKUP_TAG", Backup(of: cluster) == nil ? "" : Tag.backup(of: cluster).value),
+      ]
+    let volumeOptions: String = cluster.data.volume.options(with: [.free, .onlyIncrease, .impossible])
     let hosts = cluster.needsHostNames ? cluster.nodes.map { $0.host.lowercased().shellQuotedIfNeeded } : []
     return """
       # The variables and functions of the manual's procedures. Load them into bash or zsh with `.`, which changes nothing in AWS.
@@ -28,9 +34,9 @@ package enum ManualVariables {
       # shellcheck shell=bash disable=SC2016,SC2034
       \(settings.map { "\($0.name)=\($0.value.shellQuoted)" }.joined(separator: "\n"))
       HOSTS=(\(hosts.joined(separator: " ")))
-      VOLUME_OPTIONS=(\(volumeOptions.joined(separator: " ")))
+      VOLUME_OPTIONS=(\(volumeOptions))
 
-      \(VariablesFile.variables.text)
+      \(ShellFile.variables.text)
       """
   }
 }

@@ -1,4 +1,5 @@
 import AWS
+import Bootstrap
 import Operations
 import Text
 
@@ -43,6 +44,30 @@ struct Bundle {
         value: String(Substring(encoded.utf8.dropFirst(start).prefix(Self.partLength)))
       )
       return part
+    }
+  }
+
+  /// The text of the bundle that some user-data downloads; nil if it has none, or that is no longer stored.
+  static func text(of userData: UserData, in context: Context) throws -> String? {
+    guard let name: String = userData.bundle else { return nil }
+    if let own: String = context.files.bundle, name.bytewise.hasSuffix("/\(own.sha256)") { return own }
+    let path: String = "/" + name.bytewise.split(separator: "/").dropLast().joined(separator: "/")
+    let parts: [(number: Int, value: String)] = try context.aws.parameters(below: path).compactMap { parameter in
+      parameter.name.removingPrefix("\(name)-").flatMap { Int($0) }.map { ($0, parameter.value ?? "") }
+    }
+    let encoded: String = parts.sorted { $0.number < $1.number }.map(\.value).joined()
+    return decodedBase64(Array(encoded.utf8)).flatMap(gunzipped).map { String(decoding: $0, as: UTF8.self) }
+  }
+
+  /// Plans to delete all bundles that a stack or module doesn't.
+  static func planRemoval(in draft: Draft) throws -> Work {
+    let paths: [String] = draft.cluster.bundlePath.map { [$0] } ?? draft.records.recorded(.bundle)
+    let names: [String] = try paths.flatMap(draft.aws.parameters).map(\.name)
+    draft.plan.allow(.delete, on: names, "Delete the parameters that hold the bundles: \(names.joined(by: " ")).")
+    return { execution in
+      for name in names {
+        try ignoring("ParameterNotFound") { try execution.aws.deleteParameter(named: name, under: execution.plan) }
+      }
     }
   }
 

@@ -13,23 +13,35 @@ package struct ClusterOperator: Sendable {
   ///
   /// `script` is the path by which the user has called `cluster.sh`. Its directory holds the cluster's files.
   package func run(script: String, arguments: [String]) -> Int32 {
-    let console: Console = Console(effects.terminal)
+    let (console, directory): (Console, OutputDirectory) = (Console(effects.terminal), OutputDirectory(script: script))
     do {
-      let invocation: Invocation = try Invocation(arguments)
-      let directory: OutputDirectory = OutputDirectory(script: script)
+      let cluster: ClusterDescription = try directory.description()
+      let help: Help = Help(commands: OperatorCommand.all(of: cluster), script: directory.script)
+      guard let invocation: Invocation = try Invocation(arguments, help: help, console: console) else { return 0 }
       let scratch: String = try makeTemporaryDirectory(prefix: "\(effects.variable("TMPDIR") ?? "/tmp")/kafka-cluster.")
       defer { ClusterLock.clear(scratch) }
-      return try perform(invocation, in: directory, scratch: scratch, console: console)
+      return try perform(invocation, on: cluster, in: directory, scratch: scratch, console: console)
     } catch {
-      return console.report(error, script: script)
+      return console.report(error, script: directory.script)
     }
   }
 
-  private func perform(_ invocation: Invocation, in directory: OutputDirectory, scratch: String, console: Console)
+  private func perform(
+    _ invocation: Invocation,
+    on cluster: ClusterDescription,
+    in directory: OutputDirectory,
+    scratch: String,
+    console: Console
+  )
     throws -> Int32
   {
+    guard invocation.name.canRun(on: cluster) else {
+      throw Failure(
+        "\(ClusterDescription.path) is from an earlier version, and lacks what \(invocation.name.rawValue) needs. Render the cluster again."
+      )
+    }
     // The files are read at the start, so a `render` during the command changes nothing.
-    let (cluster, history): (ClusterDescription, History) = (try directory.description(), try directory.history())
+    let history: History = try directory.history()
     let files: RenderedFiles = try RenderedFiles(of: cluster, in: directory)
     let command: any Command = try invocation.command(for: cluster)
     let unplaced: AWSClient = AWSClient(

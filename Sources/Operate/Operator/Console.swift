@@ -26,6 +26,7 @@ struct UsageError: Error {
   let message: String
   /// The command whose help applies; nil if none was recognized.
   let command: OperatorCommand?
+  var footer: String?
 }
 
 /// Prints results to standard output, and everything else to standard error.
@@ -36,6 +37,7 @@ final class Console: Sendable {
   private let printed: Mutex<Set<String>> = Mutex([])
 
   private let resumption: Mutex<String?> = Mutex(nil)
+  private let unfinished: Mutex<String?> = Mutex(nil)
 
   init(_ terminal: any Terminal) { self.terminal = terminal }
 
@@ -48,7 +50,7 @@ final class Console: Sendable {
       log("")
       return ""
     }
-    return answer.utf8.split { " \t\r\n".utf8.contains($0) }.map(Substring.init).joined(separator: " ")
+    return answer.words.joined(separator: " ")
   }
 
   /// Accepts only a whole word, because a user who does not expect the question may have typed the next command already.
@@ -56,6 +58,9 @@ final class Console: Sendable {
 
   /// Sets what the user must do if the command is interrupted from now on, as an imperative clause.
   func resume(by advice: String) { resumption.withLock { $0 = advice } }
+
+  /// Sets what to print before any error from now on, because that would leave the cluster down.
+  func warnOfFailure(_ text: String?) { unfinished.withLock { $0 = text } }
 
   func print(_ line: String) { write(line, to: .output) }
 
@@ -84,9 +89,13 @@ final class Console: Sendable {
 
   /// Prints an error, and returns the exit status for it.
   func report(_ error: any Error, script: String) -> Int32 {
+    let warning: String? = unfinished.withLock { $0 }
+    if !(error is ExpiredCredentials) { warning.map(log) }
     switch error {
     case is Interruption:
-      if let advice: String = resumption.withLock({ $0 }) { log("cluster.sh: interrupted. To resume, \(advice).") }
+      if warning == nil, let advice: String = resumption.withLock({ $0 }) {
+        log("cluster.sh: interrupted. To resume, \(advice).")
+      }
       return 130
     case let error as NodeFailure:
       return error.status
@@ -94,8 +103,9 @@ final class Console: Sendable {
       log(error.message)
       return error.status
     case let error as UsageError:
-      log("cluster.sh: \(error.message)\nusage: \(script) [--verbose] [--yes] COMMAND")
+      log("cluster.sh: \(error.message)\n\(Help.usage(of: script))")
       for line in error.command?.help ?? [] { log("  \(line)") }
+      error.footer.map(log)
       return 64
     case let error as ExpiredCredentials:
       log(error.message)

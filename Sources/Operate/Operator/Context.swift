@@ -28,8 +28,15 @@ struct Context: Sendable {
   let effects: Effects
   let console: Console
 
+  /// Only a stopped instance can get other user-data.
+  let knownUserData: Memo<ID<Instance>, UserData> = Memo()
+  /// All instances of a command get the same AMI, even if a newer one is published meanwhile.
+  let latestImages: Memo<String, ID<Image>> = Memo()
+
   /// How the user calls `cluster.sh`, for advice.
   var script: String { directory.script }
+  /// The command that finishes a deployment without doing anything else again.
+  var deployingCommand: String { "\(script) \(command == .prepare ? "prepare" : "launch")" }
   var usualAdvice: String { "Check \(script) status, then run this command again." }
 
   /// The result of a read that the operator's policy may deny; nil if it does.
@@ -37,6 +44,47 @@ struct Context: Sendable {
     if case .known(let value) = try Lookup(tolerating: \.isDenial, read) { return value }
     console.logOnce("Note: skipped the check for \(subject), because AWS denied a request.")
     return nil
+  }
+
+  /// Makes a call that finishes a deletion.
+  ///
+  /// If the operator's policy denies it, prints the `command` for an administrator, and continues.
+  ///
+  /// `refusal` is a further error code with that result.
+  func orLeaveToAdministrator(_ command: String, on refusal: String? = nil, _ call: () throws -> Void) throws {
+    let codes: [String] = ["AccessDenied", "UnauthorizedOperation"] + (refusal.map { [$0] } ?? [])
+    guard case .unknown(let error) = try Lookup(tolerating: { codes.contains(where: $0.has) }, call) else { return }
+    console.log(
+      "Warning: AWS refused a step of the plan (\(codes.first(where: error.has) ?? "")). To finish it, an administrator must run: \(command)"
+    )
+  }
+
+  /// Writes a file for another program into the private directory, and returns its path.
+  ///
+  /// A `render` may replace the one in the output directory at any time.
+  func save(_ text: String, as name: String) throws -> String {
+    try replaceFile(at: "\(scratch)/\(name)", with: Array(text.utf8), isPrivate: true)
+    return "\(scratch)/\(name)"
+  }
+
+  /// What a function prints on a node, without the last line break; nil if it fails, or the node can't be reached.
+  @discardableResult
+  func answer(to function: NodeFunction, from member: Member) throws -> String? {
+    let result: ProcessResult = try nodes.call(function, on: member.instance)
+    return result.isSuccess ? result.outputText.withoutFinalLineBreaks : nil
+  }
+
+  /// Calls a function on a node, and prints all that it prints.
+  func relay(_ function: NodeFunction, on member: Member, orFail message: String) throws {
+    let result: ProcessResult = try nodes.call(function, on: member.instance)
+    (result.outputText.lines + result.errorText.lines).forEach(console.log)
+    guard result.isSuccess else { throw Failure(message) }
+  }
+
+  /// Runs a shell command on a node, for at most so many seconds.
+  @discardableResult
+  func run(_ command: String, on member: Member, seconds: Int) throws -> ProcessResult {
+    try nodes.run(command, on: member.instance, seconds: effects.timeLimit(atMost: seconds), isLive: false)
   }
 
   /// Calls a function on a node, prints its errors, and returns its output without the last line break.

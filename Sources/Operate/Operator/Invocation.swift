@@ -1,3 +1,4 @@
+import AWS
 import Operations
 import Text
 
@@ -7,17 +8,17 @@ struct Invocation: Sendable {
   private let operands: [String]
   let options: Set<OperatorCommand.Option>
 
-  init(_ arguments: [String]) throws(UsageError) {
+  /// Prints the help, and returns nil, if that is what the arguments ask for.
+  init?(_ arguments: [String], help: Help, console: Console) throws(UsageError) {
     var (words, options, rest): ([String], [String], ArraySlice<String>) = ([], [], arguments[...])
     // After its broker, `shell` takes all arguments as the remote command.
     while words.count < 2 || words[0] != OperatorCommand.shell.rawValue, let argument: String = rest.popFirst() {
       if argument.bytewise.hasPrefix("-") { options.append(argument) } else { words.append(argument) }
     }
-    guard let name: OperatorCommand = words.first.flatMap(OperatorCommand.init) else {
-      throw UsageError(
-        message: "the commands of `operate` are \(formattedList(OperatorCommand.allCases.map(\.rawValue)))",
-        command: nil
-      )
+    let named: OperatorCommand? = try words.first.map(help.command)
+    guard let name: OperatorCommand = named, Set(options).isDisjoint(with: ["--help", "-h"]) else {
+      console.print(help.text(for: named))
+      return nil
     }
     self.name = name
     operands = words.dropFirst() + (rest.isEmpty ? [] : [rest.joined(separator: " ")])
@@ -35,8 +36,20 @@ struct Invocation: Sendable {
     if options.contains(.apply) && cluster.topics == nil {
       throw usageError("the profile has no topics to apply")
     }
+    if options.contains(.noSnapshot) && !options.contains(.andData) {
+      throw usageError("--no-snapshot requires --and-data.")
+    }
+    if options.contains(.newImage) && cluster.lifecycle.images.isEmpty {
+      throw usageError("--new-image has no effect, because the profile sets instance.image.")
+    }
     let second: String? = operands.dropFirst().first
     return switch name {
+    case .launch: LaunchCommand()
+    case .replace: ReplaceCommand(broker: try broker(of: cluster))
+    case .restore: try operands.isEmpty ? ListBackupsCommand() : RestoreCommand(limit: time())
+    case .roll: RollCommand()
+    case .delete: DeleteCommand()
+    case .relocate: RelocateCommand(brokers: try brokers(of: cluster))
     case .prepare: PrepareCommand()
     case .connect: ConnectCommand(user: operands.first)
     case .status: StatusCommand()
@@ -53,6 +66,17 @@ struct Invocation: Sendable {
     case .authority: AuthorityCommand()
     case .uploadBundle: UploadBundleCommand()
     }
+  }
+
+  /// A time in UTC, without its fraction of a second and its zone.
+  private func time() throws(UsageError) -> String {
+    let format: Pattern = Pattern(
+      "^20[0-9]{2}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])(T([01][0-9]|2[0-3])(:[0-5][0-9]){0,2}[.0-9]*(Z|[+]00:00)?)?$"
+    )
+    guard format.matches(operands[0]) else {
+      throw usageError("invalid time \(operands[0]). Use 2026-12-21 or 2026-12-21T03:01.")
+    }
+    return String(operands[0].prefix { !".Z+".contains($0) })
   }
 
   private func broker(of cluster: ClusterDescription) throws(UsageError) -> Int {

@@ -68,8 +68,18 @@ struct OutputDirectory: Sendable {
 
   /// Removes the lines that begin with the words of a fact.
   func forget(_ fact: History.Fact) throws {
+    guard try history().text(without: fact) != history().text() else { return }
     let name: String = try mergeHistory(isLaunch: false)
     try replaceFile(at: path(of: name), with: Array(try history().text(without: fact).utf8), isPrivate: false)
+  }
+
+  /// Replaces the whole history, or removes it if there are no facts.
+  func replaceHistory(with facts: [History.Fact], isLaunch: Bool) throws {
+    let kept: String? = facts.isEmpty ? nil : isLaunch ? History.launchedPath : History.preparedPath
+    if let kept {
+      try replaceFile(at: path(of: kept), with: Array(facts.map { "\($0)\n" }.joined().utf8), isPrivate: false)
+    }
+    for name in [History.preparedPath, History.launchedPath] where name != kept { try remove(path(of: name)) }
   }
 
   /// Returns the name of the one file that then holds the history.

@@ -34,7 +34,8 @@ struct ReadableFile {
       // user-data.yaml already shows it.
       others = parts.filter { $0.path != nil }
     } else if path == ClusterScript.path {
-      others = [ReadablePart(path: nil, text: ClusterScript.settings(in: text))]
+      // An earlier version's script has thousands of lines, and the description's diff shows the settings.
+      others = [ReadablePart(path: nil, text: Array(text.lines.prefix(2).joined(separator: "\n".utf8)))]
     } else {
       others = [ReadablePart(path: nil, text: text)]
     }

@@ -74,7 +74,7 @@ extension Rendering {
     hasOwnGitAttributes ? [] : [OutputFile(GitAttributes.path) { GitAttributes.bytes }]
   }
 
-  /// The large files that need not be committed before a launch.
+  /// The files that need not be committed before a launch.
   package static let optionalPaths: [String] = [ClusterScript.path, ClusterDescription.path, "index.html"]
 
   /// Input files for the AWS CLI, Terraform and CloudFormation.
@@ -140,7 +140,7 @@ extension Rendering {
     let picture = TopologyDiagram(of: cluster)
     let readme = readme
     return [
-      OutputFile(ClusterScript.path, isExecutable: true) { script },
+      OutputFile(ClusterScript.path, isExecutable: true) { ClusterScript.bytes },
       OutputFile(ClusterDescription.path) {
         ClusterDescription(
           of: cluster,
@@ -158,24 +158,12 @@ extension Rendering {
 }
 
 extension Rendering {
-  fileprivate var earlierRenders: ClusterScript.EarlierRenders {
+  fileprivate var earlierRenders: ClusterDescription.EarlierRenders {
     let hashes = rollout.acceptedHashes.sorted { $0.key < $1.key }.flatMap { id, hashes in
       AcceptedHashes.Kind.allCases.flatMap { kind in hashes[kind].map { (id, kind.rawValue, $0) } }
     }
     return (
       hashes, lineage.predecessors, lineage.earlierHashes, carryover.mayBeLaunchedManually
-    )
-  }
-
-  /// The contents of `cluster.sh`.
-  fileprivate var script: [UInt8] {
-    ClusterScript.bytes(
-      of: cluster,
-      subnets: nodeGroups[0].nodes[0].subnets,
-      stage: rollout.order.stage,
-      history: earlierRenders,
-      userDataFile: nodeGroups[0].encoding.fileName,
-      program: program
     )
   }
 

@@ -21,7 +21,11 @@ package final class BackgroundJob<Value: Sendable, Failure: Error> {
 
   deinit { group.wait() }
 
-  package var isFinished: Bool { group.wait(timeout: .now()) == .success }
+  package var isFinished: Bool { finishes(withinSeconds: 0) }
+
+  package func finishes(withinSeconds seconds: Int) -> Bool {
+    group.wait(timeout: .now() + .seconds(seconds)) == .success
+  }
 
   /// Waits for the work, and returns its result or throws its error.
   package func value() throws(Failure) -> Value {

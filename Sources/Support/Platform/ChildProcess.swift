@@ -41,7 +41,8 @@ package final class ChildProcess {
         for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
         (childEnds[stream], pipes[stream]) = stream == STDIN_FILENO ? (ends[0], ends[1]) : (ends[1], ends[0])
       }
-      return spawn(words, adding: request.environment, streams: childEnds)
+      let redirection: [Int32: Int32] = request.output == .toErrors ? [STDOUT_FILENO: STDERR_FILENO] : [:]
+      return spawn(words, adding: request.environment, streams: childEnds.merging(redirection) { $1 })
     }
     if code != 0 { throw FileError("run", request.program, code: code) }
     for end in pipes.values { _ = fcntl(end, F_SETFL, O_NONBLOCK) }

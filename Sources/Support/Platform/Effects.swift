@@ -58,7 +58,7 @@ package struct LocalMachine: ProcessRunner, WallClock, Terminal {
       if !request.isCleanUp, let interruption: Interruption = .current {
         // The Session Manager plugin ends its session only on SIGINT.
         child.send(request.hasOwnGroup ? .interrupt : .terminate)
-        _ = child.finish(seconds: 2)
+        _ = child.finish(seconds: request.secondsToExit)
         throw interruption
       }
       if let result { return result }

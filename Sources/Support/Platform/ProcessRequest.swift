@@ -7,6 +7,8 @@ package struct ProcessRequest: Sendable {
   }
 
   package enum Output: Sendable {
+    /// The standard error of this process; only for standard output.
+    case toErrors
     /// The bytes end up in the `ProcessResult`.
     case captured
     /// This process's stream of the same name.
@@ -27,6 +29,8 @@ package struct ProcessRequest: Sendable {
   ///
   /// It then has no input, and the terminal's Ctrl-C doesn't reach it.
   package var hasOwnGroup: Bool = false
+  /// How long it may take to exit after an interruption, before it is killed.
+  package var secondsToExit: Int = 2
   /// The seconds after which it is killed.
   package var timeLimit: Int?
 

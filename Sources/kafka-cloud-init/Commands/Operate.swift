@@ -1,7 +1,7 @@
 import Operator
 import Platform
 
-/// Runs `operate SCRIPT ARGUMENTS`, by which `cluster.sh` hands over a command; nil for any other command line.
+/// Runs `operate SCRIPT ARGUMENTS`, which is all that `cluster.sh` does; nil for any other command line.
 ///
 /// The arguments and the exit status are those of `cluster.sh`, so the argument parser doesn't know this command.
 func operate(_ arguments: ArraySlice<String>) -> Int32? {

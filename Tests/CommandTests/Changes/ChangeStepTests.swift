@@ -1,4 +1,5 @@
 import Foundation
+import Operations
 import TestSupport
 import Testing
 
@@ -102,11 +103,8 @@ import Testing
       output.contains("  next: `./output/shop/cluster.sh roll` modifies the data volumes\n"),
       "\(output)"
     )
-    #expect(
-      try faster.read("output/shop/cluster.sh").contains(
-        "\nVOLUME='--volume-type gp3 --iops 6000 --throughput 125 --size 100'\n"
-      )
-    )
+    let volume = try faster.description(of: "shop").resources.dataVolume
+    #expect(volume.type == "gp3" && volume.iops == 6000 && volume.throughput == 125 && volume.size == 100)
     let moved = try rendered(claimed, then: Self.three.replacing("1a,", with: "1d,") + claimed)
     #expect(try moved.run(["check", "shop.yaml"]).errors.contains("error: node 1 would move to zone `us-east-1d`"))
   }

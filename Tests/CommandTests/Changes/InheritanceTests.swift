@@ -14,10 +14,10 @@ import Testing
   private func access(_ arguments: [String], in scratch: Scratch) throws -> String {
     let outcome = try scratch.run(["render", "open"] + arguments)
     try #require(outcome.status == 0, "\(outcome)")
-    let ports = try scratch.read("output/open/cluster.sh").firstMatch(of: /'vpc ([0-9 ]+)/)?.1 ?? "none"
+    let ports = try scratch.description(of: "open").ports(openTo: "vpc")?.map(String.init).joined(separator: " ")
     let template = try scratch.read("output/open/broker-1/launch-template.json")
     let limit = template.firstMatch(of: #/HopLimit": (\d)/#)?.1 ?? "none"
-    return "\(ports), \(limit)"
+    return "\(ports ?? "none"), \(limit)"
   }
 
   @Test func `the VPC and the connectors keep their access in every later render, also on a new port`() throws {

@@ -23,10 +23,17 @@ import Testing
     )
   }
 
+  /// That version has the requirements only in `cluster.sh`.
   @Test func `a directory of version 0.5 can begin and continue an upgrade`() throws {
     let output = try run(
       profile("shop", release: "8.1.0", ""),
-      #"for _ in 1 2; do sed -Ei '/"(requires|deploys_over)"/d' output/shop/cluster.json; render --set release=8.2.0; states; done"#
+      #"""
+      for _ in 1 2; do
+        echo "REQUIRES='$(jq -r .requires output/shop/cluster.json)'" >> output/shop/cluster.sh
+        sed -Ei '/"(requires|deploys_over)"/d' output/shop/cluster.json
+        render --set release=8.2.0; states
+      done
+      """#
     )
     #expect(output.replacing("release:", with: "") == "8.2 over 8.1\n8.2 over 8.[0-2]/* [0-7].*\n")
   }

@@ -1,4 +1,5 @@
 import Foundation
+import Operations
 import TestSupport
 import Testing
 
@@ -67,9 +68,15 @@ import Testing
     let cluster = try StagedCluster.zooKeeper()
     try cluster.migrate(through: "controllers", "brokers", "kraft", "brokers")
     let step = try #require(try cluster.steps.first { $0.hasPrefix("check 1 ") }).dropFirst("check 1 ".count)
+    let functions = try cluster.description.nodeScript.replacing(
+      ". /etc/kafka-node/node.env",
+      with: ":",
+      maxReplacements: 1
+    )
+    try cluster.scratch.write(functions, to: "functions.sh")
     let outcome = try cluster.scratch.shell(
       """
-      eval "$(sed -n '/^# BEGIN node/,/^# END node/p' output/shop/cluster.sh)"
+      . ./functions.sh
       BOOTSTRAP=broker
       sleep() { SECONDS=$((SECONDS + $1)); }
       tool() { printf 'LeaderId:               10001\\nHighWatermark:          5000\\n'; }
@@ -90,7 +97,7 @@ import Testing
     #expect(try cluster.errors(["migration": "controllers"]) == ["stage-order"])
     #expect(try cluster.errors(["migration": nil, "services": "[controller, broker]"]) == ["stage-order"])
     try cluster.render(["migration": "finalized"])
-    #expect(try cluster.read("cluster.sh").contains("STAGE_QUESTION='After this stage"))
+    #expect(try cluster.work?.question?.hasPrefix("After this stage") == true)
     #expect(try cluster.run("check", ["migration": "kraft"]).status == 0)
     try cluster.roll(until: "started")
     #expect(try cluster.errors(["migration": "kraft"]) == ["stage-order"])

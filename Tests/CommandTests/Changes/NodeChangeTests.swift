@@ -1,4 +1,5 @@
 import Foundation
+import Operations
 import TestSupport
 import Testing
 
@@ -223,9 +224,9 @@ import Testing
       ("iam/policy-broker-1.json", "\"aws:ResourceTag/kafka-cluster-id\": \"\(id)\""),
       ("terraform/kafka/main.tf.json", "\"kafka-cluster-id\": \"\(id)\""),
       ("cloudformation.yaml", "aws:ResourceTag/kafka-cluster-id: \(id)"),
-      ("cluster.sh", "{\"Key\": \"kafka-cluster-id\", \"Value\": \"\(id)\"}"),
       ("broker-1/user-data.yaml", "CLUSTER_ID='\(id)'"),
     ] { #expect(try scratch.read("output/shop/\(path)").contains(text), "\(path)") }
+    #expect(try scratch.description(of: "shop").resources.tags.contains(["kafka-cluster-id", id]))
     let composeFile = try scratch.read("output/shop/broker-1/docker-compose.yml")
     #expect(!composeFile.contains(id), "in ZooKeeper mode, the first broker generates Kafka's cluster id")
     // The next run reads the id from the rendered files.

@@ -74,7 +74,7 @@ import Testing
       """
     try scratch.write(text, to: "a.yaml")
     let outcome = try scratch.shell(
-      #""$PROGRAM" render a.yaml > log; grep -rhioP 'm(in|ax)_?healthy_?percentage\W+\K\d+' output --exclude=cluster.sh | sort -nu"#
+      #""$PROGRAM" render a.yaml > log; grep -rhioP 'm(in|ax)_?healthy_?percentage\W+\K\d+' output | sort -nu"#
     )
     #expect(outcome.output == "\(size.value)\n100\n", "\(outcome.errors)")
   }

@@ -126,7 +126,7 @@ import Testing
       output.contains("roll` applies the users and ACLs") == isApplied && !output.contains("needs a restart"),
       "\(output)"
     )
-    #expect(try !scratch.read("output/shop/cluster.sh").contains("0badf00d"))
+    #expect(try !scratch.read("output/shop/operator.json").contains("0badf00d"))
     #expect(try render(scratch).output.contains("nothing changes"))
   }
 

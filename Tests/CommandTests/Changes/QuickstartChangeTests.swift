@@ -61,13 +61,10 @@ import Testing
   }
 
   @Test(arguments: ["quickstart", "kraft-dev", "prod"])
-  func `plan, the README and the diagram list the ports that the script opens to clients`(name: String) throws {
+  func `plan, the README and the diagram list the ports that the operator opens to clients`(name: String) throws {
     let scratch = try Scratch()
     _ = try scratch.run(["render", name])
-    let opened = try #require(
-      scratch.read("output/\(name)/cluster.sh").firstMatch(of: /(?m)(?:^|')admitted ([0-9 ]+)/)?.1
-    )
-    .split(separator: " ").sorted()
+    let opened = try #require(try scratch.description(of: name).ports(openTo: "admitted")).map { "\($0)"[...] }.sorted()
     #expect(try scratch.run(["plan", name]).output.matches(of: /(\d+) for clients/).map(\.1).sorted() == opened)
     let (readme, diagram) = try (scratch.read("output/\(name)/README.md"), scratch.read("output/\(name)/topology.svg"))
     #expect(name == "quickstart" || readme.matches(of: /\| (\d+) \|[^|]*\| clients/).map(\.1).sorted() == opened)

@@ -1,6 +1,8 @@
 import Foundation
+import Operations
 import TestSupport
 import Testing
+import Text
 
 /// Compatibility with output directories written by earlier releases, using the samples in Tests/Released.
 ///
@@ -83,7 +85,7 @@ import Testing
     #expect(scratch.exists("released/output/growing/broker-3") == isDone)
   }
 
-  /// Version 0.5 wrote today's manifest without `requires`, and did not record what it had rendered over.
+  /// Version 0.5 wrote today's manifest with `requires` only in `cluster.sh`, and did not record what it had rendered over.
   @Test(arguments: [
     ("release: 8.3.0, security: {}", "release:8.3/metadata:kraft-combined/security:off/quorum:1", true),
     ("release: 8.3.0", "release:8.3/metadata:kraft-combined/security:on/quorum:1", false),
@@ -101,13 +103,14 @@ import Testing
     let scratch = try rendered("{cluster: shop, nodes: {count: 1, host: kafka.internal}, \(keys)}")
     let outcome = try scratch.shell(
       """
-      sed -i '/^ *"requires":/d' output/shop/cluster.json && "$PROGRAM" render cluster.yaml &> log || exit 2
-      . <(sed '/^set -e/q' output/shop/cluster.sh)
-      . '\(Scratch.checkout.path)/Sources/Operate/Operations/Commands/Checks/running-state.sh'
-      is_deployable_over \(tag)
+      echo "REQUIRES='$(jq -r .requires output/shop/cluster.json)'" >> output/shop/cluster.sh
+      sed -i '/^ *"requires":/d' output/shop/cluster.json && "$PROGRAM" render cluster.yaml &> log
       """
     )
-    #expect(outcome.status == (fits ? 0 : 1), "\(outcome)")
+    try #require(outcome.status == 0, "\(outcome)")
+    let volume = try scratch.description(of: "shop").dataVolume
+    let patterns = [volume.requirements] + volume.checkedRequirements
+    #expect(patterns.contains { glob($0[...], matches: tag[...]) } == fits, "\(patterns)")
   }
 
   /// A clone lacks the script of most shipped profiles, and version 0.4 recorded a launch by hand only in that file.

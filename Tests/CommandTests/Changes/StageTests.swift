@@ -1,6 +1,9 @@
+import Cluster
 import Foundation
+import Operations
 import TestSupport
 import Testing
+import Text
 
 /// A cluster `shop` whose profile is edited and rendered repeatedly.
 final class StagedCluster {
@@ -9,6 +12,7 @@ final class StagedCluster {
   static let grown = "{count: 3, host: kafka.shop.internal, \(zones)}"
   static let three = "{count: 3, host: 'kafka-{id}.shop.internal', \(zones)}"
   static let kafkaID = "-krrlqdPQh65fYAN99UInQ"
+  private static let operatorActions: [Stage.Action] = [.waitForBrokers, .addVoters, .setReplicas, .checkCAParameter]
 
   let scratch: Scratch
   private var settings = ["cluster": "shop", "release": "8.3.0", "delivery": "[cloudformation]"]
@@ -40,8 +44,15 @@ final class StagedCluster {
   @discardableResult func render(_ changes: [String: String?] = [:]) throws -> String? {
     let outcome = try run("render", changes)
     try #require(outcome.status == 0, "\(outcome.errors)")
-    let functions = try find(#"^[a-z_]+(?=\(\) \{)"#)
-    for step in try steps { #expect(functions.contains(String(step.split(separator: " ")[2])), "\(step)") }
+    let functions = try description.nodeScript.bytewise.split(separator: "\n").compactMap { line in
+      let name = line.utf8.prefix { $0 == UInt8(ascii: "_") || (UInt8(ascii: "a")...UInt8(ascii: "z")).contains($0) }
+      return line.utf8.dropFirst(name.count).starts(with: "() {".utf8) ? String(name) : nil
+    }
+    for step in try work?.steps ?? [] {
+      let isDefined =
+        step.brokers.isEmpty ? Self.operatorActions.contains(step.action) : functions.contains(step.action.rawValue)
+      #expect(isDefined, "\(step)")
+    }
     #expect(functions.count == Set(functions).count, "a function is defined twice")
     return try stage?.name
   }
@@ -73,18 +84,22 @@ final class StagedCluster {
 
   func compose(_ broker: Int) throws -> String { try read("broker-\(broker)/docker-compose.yml") }
 
-  /// The rows of `STAGE_STEPS` in cluster.sh.
-  var steps: [String] {
-    get throws { try find(#"^STAGE_STEPS='\K[^']*"#) }
+  var description: ClusterDescription {
+    get throws { try scratch.description(of: "shop") }
   }
 
-  /// The lines of the matches of a Perl regular expression in cluster.sh.
-  ///
-  /// Swift's own regular expressions take ten times as long as a render.
-  private func find(_ expression: String) throws -> [String] {
-    let grep = ["/usr/bin/env", "grep", "--perl-regexp", "--null-data", "--only-matching", "(?m)\(expression)"]
-    return try scratch.execute(grep + ["output/shop/cluster.sh"]).bytes.split { $0 == 0 || $0 == UInt8(ascii: "\n") }
-      .map { String(decoding: $0, as: UTF8.self) }
+  var work: ClusterDescription.Lifecycle.StageWork? {
+    get throws { try description.lifecycle.stage }
+  }
+
+  /// The stage's steps, each as `PHASE BROKERS ACTION ARGUMENT...`, with `local` for an action of the operator.
+  var steps: [String] {
+    get throws {
+      try (work?.steps ?? []).map { step in
+        let place = step.brokers.isEmpty ? "local" : step.brokers.map(String.init).joined(separator: ",")
+        return ([step.phase.rawValue, place, step.action.rawValue] + step.arguments).joined(separator: " ")
+      }
+    }
   }
 
   private var stage: Manifest.Stage? {
@@ -134,10 +149,10 @@ final class StagedCluster {
   @Test func `a complete stage stays in the files until a node changes`() throws {
     let cluster = try StagedCluster(["release": "8.2.0", "nodes": StagedCluster.three])
     #expect(try cluster.render(["release": "8.3.0"]) == "upgrade-release")
-    #expect(try cluster.read("cluster.sh").contains(/STAGE_NEXT=.*kafka-features .* upgrade --metadata 4.3/))
+    #expect(try cluster.work?.next.contains(/kafka-features .* upgrade --metadata 4.3/) == true)
     try cluster.roll()
     #expect(try cluster.run("render", [:], "--check").status == 0)
     #expect(try cluster.render(["broker": "{num.partitions: 2}"]) == nil)
-    #expect(try !cluster.read("cluster.sh").contains(/\nSTAGE\w*='[^']/))
+    #expect(try cluster.description.stage == nil && cluster.work == nil)
   }
 }

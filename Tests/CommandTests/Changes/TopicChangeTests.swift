@@ -1,4 +1,5 @@
 import Foundation
+import Operations
 import TestSupport
 import Testing
 
@@ -24,8 +25,28 @@ import Testing
     #expect(try scratch.read("output/shop/topics") == line)
     #expect(try scratch.read("output/shop/broker-1/user-data.yaml").contains(line))
     #expect(try !scratch.read("output/shop/broker-2/user-data.yaml").contains(line))
-    #expect(try scratch.read("output/shop/cluster.sh").contains("\napply_topics()"))
-    #expect(try !rendered("").read("output/shop/cluster.sh").contains("plan_topics"))
+    let (with, without) = try (scratch.description(of: "shop"), rendered("").description(of: "shop"))
+    #expect(with.topics?.areDeclared == true && with.nodeScript.contains("\nplan_topics()"))
+    #expect(without.topics == nil && !without.nodeScript.contains("plan_topics"))
+  }
+
+  /// `support.sh` has only the boot steps that a cluster needs, because the size of user-data is limited.
+  @Test(arguments: [("a: {}", []), ("", ["support.sh"])])
+  func `a new topic changes no file of code, except that the first adds its boot step`(
+    before: String,
+    changed: [String]
+  ) throws {
+    let scratch = try rendered(before)
+    func code() throws -> [String: Data] {
+      try scratch.tree("output/shop").filter { $0.key.hasSuffix(".sh") || $0.value.starts(with: "#!".utf8) }
+    }
+    let old = try code()
+    try write(before.isEmpty ? "b: {}" : "\(before), b: {}", in: scratch)
+    #expect(try scratch.run(["render", "./shop.yaml"]).status == 0)
+    #expect(try scratch.read("output/shop/topics").contains("b --partitions"))
+    let new = try code()
+    #expect(Set(old.keys).isSuperset(of: ["cluster.sh", "support.sh", "variables.sh"]))
+    #expect(Set(old.keys).union(new.keys).filter { old[$0] != new[$0] } == Set(changed))
   }
 
   @Test func `topics that do not fit into the user-data go into the bundle`() throws {
@@ -39,7 +60,10 @@ import Testing
   @Test(arguments: ["", "a: {config: {segment.ms: 5}}"])
   func `a change is listed, and needs no restart and no new instance`(before: String) throws {
     let scratch = try rendered(before)
-    func hashes() throws -> String { try scratch.shell("grep ^ACCEPTED_HASHES= output/shop/cluster.sh").output }
+    func hashes() throws -> [String] {
+      let description = try scratch.description(of: "shop")
+      return [description.launchHashes, description.fileHashes ?? ""]
+    }
     let accepted = try hashes()
     try write("a: {partitions: 2, config: {retention.ms: 9000}}", in: scratch)
     let changes = "partitions from 1 to 2; retention.ms from the default to 9000; segment.ms from 5 to the default"
@@ -49,7 +73,7 @@ import Testing
         && plan.contains("\n  next: `./output/shop/cluster.sh roll` applies")
     )
     #expect(try scratch.run(["render", "./shop.yaml"]).status == 0)
-    #expect(try hashes() == accepted && !accepted.isEmpty)
+    #expect(try hashes() == accepted && !accepted.contains(""))
   }
 
   @Test func `fewer partitions are refused until the topic's line is deleted`() throws {

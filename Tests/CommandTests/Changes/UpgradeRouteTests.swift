@@ -1,4 +1,5 @@
 import Foundation
+import Operations
 import TestSupport
 import Testing
 
@@ -65,7 +66,7 @@ import Testing
   @Test func `a temporary setting gets a warning once its step is rolled out`() throws {
     let cluster = try StagedCluster.zooKeeper(["release": "5.3.1", "services": "[zookeeper, broker]"])
     try cluster.render(["release": "7.5.2", "broker": Self.pin, "services": Self.trusting])
-    #expect(try cluster.read("cluster.sh").contains(/STAGE_NEXT=.*remove `inter.broker.*trust.empty/))
+    #expect(try cluster.work?.next.contains(/remove `inter.broker.*trust.empty/) == true)
     try cluster.roll(until: "started")
     #expect(try !cluster.run("check").errors.contains("temporary-setting"))
     try cluster.roll()
@@ -79,7 +80,7 @@ import Testing
     let plan = try cluster.run("render", ["release": "8.3.0", "topics": "{a: {config: {segment.bytes: 1048576}}}"])
     let first = "roll` first changes `message.downconversion.enable` and `segment.bytes` of topic `a` for Kafka 4.3"
     #expect(plan.output.contains(first), "\(plan)")
-    #expect(try cluster.read("cluster.sh").contains(/TOPIC_MINIMUMS=.*segment.bytes=1048576/))
+    #expect(try cluster.description.topics?.minimums.contains("segment.bytes=1048576") == true)
   }
 
   @Test func `the migration checks the settings of the upstream compose file`() throws {

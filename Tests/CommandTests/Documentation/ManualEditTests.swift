@@ -95,9 +95,7 @@ import Testing
     #expect(try scratch.shell(page.code("init").replacing("kafka-cloud-init", with: "$PROGRAM")).status == 0)
     let printed = try render(page.code("listeners"), of: "orders", in: scratch)
     #expect(printed.matches(of: /warning: .*\[([a-z-]+)\]\n/).map(\.1) == ["end-of-support"])
-    let lines = try ["cluster.sh", "operator.json"].flatMap {
-      try scratch.read("output/orders/\($0)").split(separator: "\n")
-    }
+    let lines = try scratch.read("output/orders/operator.json").split(separator: "\n")
     #expect(
       lines.filter { $0.contains("events.example.com") }.map { $0.drop { $0 == " " } } == [
         #""bootstrapServers" : "events.example.com:29092","#

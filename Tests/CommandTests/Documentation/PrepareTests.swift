@@ -28,6 +28,24 @@ import Testing
     return outcome.output
   }
 
+  @Test(arguments: [("acme.com", "y", false), ("acme.com", "acme.com", true), ("shop.internal", "y", true)])
+  func `launch creates a zone for a shared domain only if you type it`(
+    domain: String,
+    answer: String,
+    creates: Bool
+  ) throws {
+    let zones = try run(
+      """
+      kafka-cloud-init render prod --set 'nodes.host=k{id}.\(domain)'
+      # The first question is about the default VPC of the local API, which has no route to the internet.
+      printf '%s\\n' y \(answer) | CLUSTER=prod script -qec 'output/prod/cluster.sh launch' /dev/null > log
+      grep -q 'has no private hosted zone for \(domain)' log
+      query 'HostedZones[].[Name]' route53 list-hosted-zones
+      """
+    )
+    #expect(zones == (creates ? "\(domain).\n" : ""))
+  }
+
   @Test(arguments: [false, true])
   func `pasting and launch give the same resources, and delete leaves none`(isSecured: Bool) throws {
     let results = try ["cluster prepare; console output/orders < log; cluster prepare", "cluster launch"].map { route in

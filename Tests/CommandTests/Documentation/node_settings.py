@@ -10,10 +10,10 @@ sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "Harnesses/RealKafka"
 from harness.profile import Node  # noqa: E402
 
 directory = pathlib.Path(sys.argv[1])
-accepted = re.search(r"(?m)^ACCEPTED_HASHES=.*", (directory / "cluster.sh").read_text())[0]
+accepted = json.loads((directory / "operator.json").read_text())["launchHashes"]
 nodes = {}
 for node in map(Node, directory.glob("broker-*")):
     steps = {f"step {step}": "" for step in node.environment.pop("STEPS").split()}
     nodes[node.id] = {"settings": node.environment | steps, "launchHash": re.search(r", launch (\w+)", node.document.decode())[1],
-                      "acceptedHashes": re.findall(rf"\b{node.id}:launch:(\w+)", accepted)}
+                      "acceptedHashes": re.findall(rf"\b{node.id}:(\w+)", accepted)}
 json.dump(nodes, sys.stdout)

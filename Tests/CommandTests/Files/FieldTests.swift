@@ -1,9 +1,13 @@
+import AWS
 import Cluster
 import Delivery
 import Foundation
+import Operations
 import Profile
 import TestSupport
 import Testing
+
+@testable import Operator
 
 /// Each field of a volume and of a launch template reaches each file that describes one.
 @Suite(.waiting) struct FieldTests {
@@ -45,7 +49,7 @@ import Testing
     for (field, (key, value)) in zip(VolumeField.all, Self.volume) {
       let option = value == "true" ? "--\(field.option)" : "--\(field.option) \(value)"
       var expected = [
-        "cluster.json": "\(field.blockDeviceName): \(value)", "cluster.sh": option, "variables.sh": option,
+        "cluster.json": "\(field.blockDeviceName): \(value)", "variables.sh": option,
         "README.md": value == "true" ? ", \(key)" : value,
         "cloudformation.yaml": "\(isClaimed ? field.name : field.blockDeviceName): \(value)",
         "\(Terraform.directory)/main.tf.json": "\(field.terraformName): \(value)",
@@ -54,14 +58,29 @@ import Testing
       if !isClaimed { expected["broker-1/launch-template.json"] = "\(field.blockDeviceName): \(value)" }
       #expect(try expected.filter { try !file($0.key).contains($0.value) } == [:])
     }
-    let columns = try #require(try file("cluster.sh").split(separator: "\n").first { $0.hasPrefix("VOLUME_COLUMNS=") })
-    for field in VolumeField.all(with: [.free, .onlyIncrease]) {
-      #expect(columns.contains(" \(field.option)"), "resources.sh must list the field, so that `roll` can compare it")
-    }
   }
 
-  @Test(arguments: LaunchTemplate.Field.allCases)
-  func `each field of a launch template reaches each output`(field: LaunchTemplate.Field) throws {
+  @Test func `the operator gives a data volume each setting, and compares each that EBS can change`() throws {
+    let scratch = try Scratch()
+    let volume = Self.volume.map { "\($0): \($1)" }.joined(separator: ", ")
+    try scratch.write(
+      "{cluster: c, release: 8.3.0, nodes: {count: 1, host: k.internal, zones: [us-east-1a]}, data: {volume: {\(volume)}}}",
+      to: "c.yaml"
+    )
+    try #require(try scratch.run(["render", "c.yaml"]).status == 0)
+    let wanted = try scratch.description(of: "c").resources.dataVolume
+    #expect(wanted.isEncrypted && wanted.key == Self.key)
+    let changeable = VolumeField.all(with: [.free, .onlyIncrease]).map(\.option)
+    let expected = zip(VolumeField.all, Self.volume).filter { changeable.contains($0.0.option) }
+    #expect(
+      Set(wanted.settings().map { "\($0.option.name) \($0.option.value)" })
+        == Set(expected.map { "\($0.option) \($1.1)" }),
+      "`VolumeSetting` must have the field, so that `roll` can compare it"
+    )
+  }
+
+  @Test(arguments: Delivery.LaunchTemplate.Field.allCases)
+  func `each field of a launch template reaches each output`(field: Delivery.LaunchTemplate.Field) throws {
     let (setting, value) =
       switch field {
       case .image: ("image: ami-0123456789abcdef0", "ami-0123456789abcdef0")

@@ -58,7 +58,6 @@ import Text
       if selected.contains("cloudformation.yaml"), let template = files["cloudformation.yaml"] {
         files["cloudformation.yaml"] = try Self.withoutCopies(String(decoding: template, as: UTF8.self), files, scratch)
       }
-      if let script = files["cluster.sh"] { files["cluster.sh"] = Self.settings(ofScript: script) }
       return files.filter { selected.contains($0.key) && !$0.key.hasSuffix("user-data.gz.base64") }
         // The page only repeats the README, the diagram and the user-data.
         .filter { $0.key != "index.html" }
@@ -66,18 +65,6 @@ import Text
         .mapValues { Self.withoutSupport(hasScript ? $0 : Self.withoutScript($0)) }
         .filter { hasScript || !["support.sh", "bundle.sh"].contains($0.key) }
         .mapValues { $0.replacing(#/(BUNDLE='.*/)[0-9a-f]{64}/#) { "\($0.1)(its hash)" } }
-    }
-
-    /// The settings of `cluster.sh`.
-    ///
-    /// The rest of it is source files, which `ScriptTextTests` checks.
-    private static func settings(ofScript script: Data) -> Data {
-      let lines = String(decoding: script, as: UTF8.self).bytewise.split(
-        separator: "\n",
-        omittingEmptySubsequences: false
-      )
-      let header = lines.prefix { !$0.hasPrefix("# ==> ") && !$0.hasPrefix("set -e") }
-      return Data(header.filter { !$0.starts(with: #/#   \S+\.sh /#) }.joined(separator: "\n").utf8)
     }
 
     /// Replaces duplicated content in a CloudFormation template with placeholders.

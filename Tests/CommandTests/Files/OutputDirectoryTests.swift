@@ -40,6 +40,15 @@ import Testing
     ["nodes.count=1"], ["nodes.count=5"], ["data.mount=/srv/kafka"], ["nodes.first_id=7"],
   ]
 
+  @Test func `cluster.sh has at most 40 lines, and is the same for every cluster`() throws {
+    let scratch = try Scratch()
+    let profiles = ["secured-kraft", "no-network"].map { "\(Scratch.checkout.path)/Tests/Goldens/\($0).yaml" }
+    try #require(try scratch.run(["render", "quickstart", "prod", "asg"] + profiles).status == 0)
+    let scripts = try scratch.tree("output").filter { $0.key.hasSuffix("/cluster.sh") }.values
+    #expect(scripts.count == 5 && Set(scripts).count == 1)
+    #expect(scripts.allSatisfy { script in script.count { $0 == UInt8(ascii: "\n") } <= 40 })
+  }
+
   @Test(.enabled(if: works("find . -maxdepth 0 -printf ''"), "needs GNU find"), arguments: changes)
   func `the user's own files are left untouched`(change: [String]) throws {
     let scratch = try rendered()

@@ -126,7 +126,7 @@ import Testing
     let created = try scratch.run(["init", "orders", "--zones", zone]).output
     #expect(try scratch.run(["render", "orders"]).status == 0)
     for text in try [created]
-      + ["README.md", "index.html", "cluster.sh"].map({ try scratch.read("output/orders/\($0)") })
+      + ["README.md", "index.html", "operator.json"].map({ try scratch.read("output/orders/\($0)") })
     {
       #expect(text.contains(" at us-east-1 prices (those of eu-west-1 are unknown)") == isMarked)
     }
@@ -152,24 +152,10 @@ import Testing
     let scratch = try Scratch()
     #expect(try scratch.run(["render", "quickstart", "--set", edit]).status == 0)
     for (file, text) in [
-      ("README.md", "osted zone"), ("cluster.sh", "WRITES_DNS='yes'"), ("broker-1/user-data.yaml", " NAME="),
+      ("README.md", "osted zone"), ("operator.json", #""isWrittenByOperator" : true"#),
+      ("broker-1/user-data.yaml", " NAME="),
     ] {
       #expect(try scratch.read("output/quickstart/\(file)").contains(text) == isNeeded, "\(file)")
     }
-  }
-
-  @Test(arguments: [("acme.com", "y", false), ("acme.com", "acme.com", true), ("shop.internal", "y", true)])
-  func `cluster.sh creates a zone for a shared domain only if you type it`(
-    domain: String,
-    answer: String,
-    creates: Bool
-  ) throws {
-    let scratch = try Scratch()
-    #expect(try scratch.run(["render", "prod", "--set", "nodes.host=k{id}.\(domain)"]).status == 0)
-    let part = "sed -n '/^[A-Z_]*DOMAIN=/p; /^wants_private_zone/,/^}/p' output/prod/cluster.sh"
-    let outcome = try scratch.shell(
-      "{ \(part); echo 'log() { :; }; wants_private_zone'; } > ask; echo \(answer) | bash ask"
-    )
-    #expect((outcome.status == 0) == creates)
   }
 }

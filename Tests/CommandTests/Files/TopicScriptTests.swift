@@ -14,7 +14,7 @@ import Testing
     let outcome = try Scratch().shell(
       """
       MOUNT=$PWD STATES=$PWD BOOTSTRAP=broker
-      for file in Generator/Bootstrap/Steps/{Runner/{common,retries},Kafka/{create-topic,topics}} Operate/Operations/Commands/OnNode/{topic,replica}-plan; do
+      for file in Generator/Bootstrap/Steps/{Runner/{common,retries},Kafka/{create-topic,topics}} Operate/Operations/OnNode/{topic,replica}-plan; do
         eval "$(sed "s:/etc/kafka-node:$PWD:" '\(sources)'/$file.sh)"
       done
       topics() { printf '\\tTopic: %s\\tPartition: %s\\tLeader: 1\\tReplicas: %s\\tIsr: 1\\n' \(partitions); }

@@ -260,7 +260,7 @@ import Testing
   private static let shortWords = words.filter { $0.unicodeScalars.count < 50 }
 
   /// Renders a profile with those tags.
-  private func renderTags(_ delivery: String, _ more: String = "") throws -> Scratch {
+  private func renderTags(_ delivery: String, _ more: String = "", hasNetwork: Bool = true) throws -> Scratch {
     let scratch = try Scratch()
     let tags = Self.tags.enumerated().map { "t\($0): \($1.quoted)" }.joined(separator: ", ")
     try scratch.write(
@@ -269,8 +269,8 @@ import Testing
       release: 8.3.0
       nodes: {count: 1, host: a.example, zones: [eu-west-1a]}
       delivery: [\(delivery)]
-      network: {subnets: {eu-west-1a: subnet-01234567}}
-      instance: {security_groups: [sg-01234567], tags: {\(tags)}}
+      \(hasNetwork ? "network: {subnets: {eu-west-1a: subnet-01234567}}" : "")
+      instance: {\(hasNetwork ? "security_groups: [sg-01234567], " : "")tags: {\(tags)}}
       \(more)
       """,
       to: "dev.yaml"
@@ -318,11 +318,21 @@ import Testing
     try expectNoSideEffect(scratch)
   }
 
-  @Test func `cluster.sh passes every tag to the AWS CLI unchanged`() throws {
-    let scratch = try renderTags("autoscaling")
-    let settings = try #require(try scratch.read("output/dev/cluster.sh").components(separatedBy: "\nset -e").first)
-    try scratch.write("\(settings)\nprintf '[%s]' \"$TAGS\"\n", to: "command")
-    let outcome = try scratch.shell("bash command")
+  @Test(.enabled(if: LocalAWS.shared != nil, "needs the AWS CLI and moto"))
+  func `cluster.sh passes every tag to the AWS CLI unchanged`() throws {
+    let scratch = try renderTags("launch-template", hasNetwork: false)
+    try scratch.write(
+      #"if [ "$2" = create-security-group ]; then option=--tag-specifications option "$@" > "$LAB/tags"; exit 254; fi"#,
+      to: "lab/replies"
+    )
+    let outcome = try #require(LocalAWS.shared).shell(
+      """
+      export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount()) LAB=$PWD/lab CLUSTER=dev PATIENCE=0 PATH=\(LocalAWS.commands):$PATH
+      output/dev/cluster.sh launch >&2 || jq '.[0].Tags' lab/tags
+      """,
+      in: scratch
+    )
+    try #require(outcome.status == 0, "\(outcome.errors)")
     struct Tag: Decodable {
       let Key: String
       let Value: String

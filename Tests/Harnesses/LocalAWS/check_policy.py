@@ -2,7 +2,7 @@
 
 Prints what IAM would reject in the policy, and which calls of the directory's template and module it would deny. It also
 prints each action that is allowed on another team's resource, unless SECURITY.md lists it for that statement. With several
-directories, also prints the calls of their cluster.sh that none of the policies has. A line `ACTION RESOURCE KEY=VALUE...` on standard
+directories, also prints the calls in the operator's source that none of the policies has. A line `ACTION RESOURCE KEY=VALUE...` on standard
 input is a further request, whose decision is printed.
 """
 import json
@@ -20,10 +20,25 @@ SIZE_LIMIT = 6_144
 
 # CLI commands that are no single API call. Every launch or deletion in the tests runs them.
 COMPOSITE = re.compile(r"s3.*|configure:.*|.*:(wait|deploy|createdefaultrole|getcalleridentity)")
-# This would let an operator cut any VPC off from a company's zone. If it is denied, the script prints the command (SECURITY.md).
+# This would let an operator cut any VPC off from a company's zone. If it is denied, the operator prints the command (SECURITY.md).
 ADMINISTRATOR_ONLY: set[str] = {"route53:disassociatevpcfromhostedzone"}
 
-MANUAL = (pathlib.Path(__file__).parents[3] / "SECURITY.md").read_text()
+CHECKOUT = pathlib.Path(__file__).parents[3]
+MANUAL = (CHECKOUT / "SECURITY.md").read_text()
+
+
+def operator_calls() -> set[str]:
+    """Each command of the AWS CLI in the operator's source, as an action in lower case."""
+    sources = "".join(path.read_text() for path in (CHECKOUT / "Sources/Operate/AWS").glob("*.swift"))
+    commands = re.findall(r'\[\s*"([a-z][a-z0-9-]+)",\s*"([a-z]+(?:-[a-z0-9]+)+)"', sources)
+    # These operations are arguments of a function that adds the service.
+    for service, pattern in ("ssm", "(?:get|describe)-parameter[a-z-]*"), ("cloudwatch", "[a-z]+-alarm-actions"), ("ec2", "create-launch-template[a-z-]*"):
+        operations = re.findall(f'"({pattern})"', sources)
+        assert operations, f"the operator has no call that matches {pattern}"
+        commands += [(service, operation) for operation in operations]
+    calls = {f"{service.replace('service-', 'service')}:{operation.replace('-', '')}" for service, operation in commands}
+    assert "ec2:terminateinstances" in calls, "the operator's calls were not found"
+    return calls
 
 
 def undocumented(statement: Json, account: Account) -> Iterator[str]:
@@ -45,7 +60,7 @@ def undocumented(statement: Json, account: Account) -> Iterator[str]:
                     yield f"allows {action} on other teams' resources, in {statement['Sid']}"
 
 
-called, allowed = set(), set()
+allowed = set()
 questions = [line.split() for line in sys.stdin]
 for directory in map(pathlib.Path, sys.argv[1:]):
     text = (directory / "iam/operator.json").read_text()
@@ -64,14 +79,11 @@ for directory in map(pathlib.Path, sys.argv[1:]):
         problems.add(f"has {size} characters")
     for problem in sorted(problems):
         print(f"{directory.name} {problem}")
-    # The script exports its region, so a command with --region is advice that it only prints.
-    commands = re.findall(r"^[^#\n]*\baws ([a-z][\w-]+) ([a-z][\w-]+)(?![\w-]| --region)", (directory / "cluster.sh").read_text(), re.M)
-    called |= {f"{service.replace('service-', 'service')}:{operation.replace('-', '')}" for service, operation in commands}
     allowed |= {action.lower() for statement in statements for action in listed(statement["Action"])}
     for action, resource, *keys in questions:
         context = {"aws:PrincipalAccount": account.number, "aws:RequestedRegion": account.region} | dict(key.split("=", 1) for key in keys)
         print("allowed" if is_allowed(statements, Request(action, resource, context)) else "denied", action, resource, *keys)
-# One policy is not enough for this, because a script can have calls for features that its cluster lacks.
-for action in sorted(called - ADMINISTRATOR_ONLY) if len(sys.argv) > 2 else []:
+# One policy is not enough for this, because the operator has calls for features that a cluster lacks.
+for action in sorted(operator_calls() - ADMINISTRATOR_ONLY) if len(sys.argv) > 2 else []:
     if not COMPOSITE.fullmatch(action) and not any(wildcard(pattern).fullmatch(action) for pattern in allowed):
         print(f"no policy has {action}")

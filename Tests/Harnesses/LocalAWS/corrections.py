@@ -1,5 +1,6 @@
 """Makes moto answer as AWS does, where cluster.sh or a template depends on the difference."""
 import json
+import types
 
 
 def install() -> None:
@@ -23,6 +24,7 @@ def install() -> None:
     obey_suspension()
     reject_existing_group()
     release_addresses()
+    name_stack_resources()
 
 
 def keep_user_data():
@@ -327,3 +329,16 @@ def release_addresses() -> None:
         return request(self, ip, instance)
 
     Subnet.request_ip = requested
+
+
+def name_stack_resources() -> None:
+    """Each resource has a logical id and a type (CloudFormation API, StackResourceSummary); moto has none for a type that it can't create."""
+    from moto.cloudformation.models import CloudFormationBackend
+
+    def listed(self, stack_name_or_id):
+        resources = self.get_stack(stack_name_or_id).resource_map
+        return [resources[name] or types.SimpleNamespace(logical_resource_id=name, cf_resource_type=definition["Type"])
+                for name, definition in resources._resource_json_map.items()
+                if "Condition" not in definition or resources.lazy_condition_map[definition["Condition"]]]
+
+    CloudFormationBackend.list_stack_resources = listed

@@ -13,5 +13,9 @@ fi
 if [ "$1" = --version ]; then echo aws-cli/local && exit; fi
 # shellcheck disable=SC1091  # written by the test
 . "$LABS/inject"
-if [ "$1 $2" = 'ec2 get-console-output' ]; then echo '[   61.2] kafka-node: step disk failed: a message on the console' && exit; fi
+if [ "$1 $2" = 'ec2 get-console-output' ]; then
+  console='[   61.2] kafka-node: step disk failed: a message on the console'
+  if [[ $* = *' --query '* ]]; then echo "$console"; else echo "{\"Output\": \"$console\"}"; fi
+  exit
+fi
 PATH=${BASH_SOURCE[0]%/*}/node:$PATH

@@ -74,7 +74,4 @@ package struct NodeFix: Sendable {
 
   /// The fixes that only a cluster's next instances need.
   package static func bootFixes(of cluster: Cluster) -> [NodeFix] { bootFixes.filter { $0.applies(cluster) } }
-
-  /// The row in a table of `cluster.sh`.
-  package var row: String { "\(marker) \(risk)" }
 }

@@ -12,6 +12,8 @@ package struct Tag: Sendable {
   package static let clusterKey = "kafka-cluster"
   /// The key of the tag that distinguishes clusters with the same name.
   package static let clusterIDKey = "kafka-cluster-id"
+  /// Distinguishes an Auto Scaling group that `cluster.sh` may delete from the user's own.
+  package static let creator: Tag = Tag(key: "kafka-created-by", value: "kafka-cloud-init")
   package static let brokerKey = "kafka-broker-id"
   /// An instance tag that lists the ids of the instance's data volumes.
   package static let volumesKey = "kafka-volumes"

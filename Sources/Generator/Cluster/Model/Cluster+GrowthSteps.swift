@@ -5,20 +5,21 @@ import Services
 extension Cluster {
   package var hasGrown: Bool { hasDynamicQuorum && nodes.count > 1 }
 
-  package var replicationCommand: String {
-    "set_replicas \(topics.map { "\($0.name.value):\($0.replicas.value) " }.joined()):\(replicationFactor)"
+  /// The arguments of `Stage.Action.setReplicas`.
+  package var replicationFactors: [String] {
+    topics.map { "\($0.name.value):\($0.replicas.value)" } + [":\(replicationFactor)"]
   }
 
   package var lastGrowthSteps: [Stage.Step] {
     let brokers = nodes.map(\.id)
     let first = Array(brokers.prefix(1))
-    let removal = security?.parameter != nil ? [Stage.Step(.finish, on: brokers, "remove_own_ca")] : []
+    let removal = security?.parameter != nil ? [Stage.Step(.finish, .removeOwnCA, on: brokers)] : []
     return removal + [
       // Until its restart, the first node created topics with its old replication factor.
-      Stage.Step(.finish, replicationCommand),
-      Stage.Step(.finish, on: first, "set_internal_min_isr \(transactionMinInSyncReplicas)"),
+      Stage.Step(.finish, .setReplicas, replicationFactors),
+      Stage.Step(.finish, .setInternalMinISR, ["\(transactionMinInSyncReplicas)"], on: first),
       // This comes last, because check_growth reads it.
-      Stage.Step(.finish, on: first, "set_default_min_isr \(minInSyncReplicas)"),
+      Stage.Step(.finish, .setDefaultMinISR, ["\(minInSyncReplicas)"], on: first),
     ]
   }
 }

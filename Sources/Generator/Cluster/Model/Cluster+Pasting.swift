@@ -5,8 +5,6 @@ import Services
 /// How a cluster is launched from pasted user-data.
 extension Cluster {
   /// The IAM role that `cluster.sh prepare` adds only so that users can log in to the nodes; nil if it adds none.
-  ///
-  /// launch-templates.sh relies on this name.
   package var sessionRole: String? {
     routes.includeAWSCLI && nodeGroups[0].instanceProfile == nil && operatingSystem.hasSystemsManagerAgent
       ? stackName : nil
@@ -18,11 +16,9 @@ extension Cluster {
   }
 
   /// The tags of an Auto Scaling group that the AWS CLI creates.
-  ///
-  /// pasted-group.sh tells a group that it may delete from the user's own by the last.
   package var groupTags: [Tag] {
     route == .pastedSharedGroup
-      ? Tag.identity(of: self) + [Tag(key: "kafka-created-by", value: "kafka-cloud-init")] : [.cluster(self)]
+      ? Tag.identity(of: self) + [.creator] : [.cluster(self)]
   }
 
   /// Whether a stack or module would use the default VPC, although the profile's security groups may be in another one.

@@ -3,7 +3,7 @@
 /// `cluster.sh roll` applies one stage at a time (see DESIGN.md).
 package struct Stage: Sendable {
   /// When a step runs.
-  package enum Phase: String, Sendable {
+  package enum Phase: String, Codable, Sendable {
     /// Before anything changes. If the step fails, the stage does not start.
     case check
     /// Before the files are deployed.
@@ -14,18 +14,53 @@ package struct Stage: Sendable {
     case finish
   }
 
-  /// A check that must pass, or a command that runs once, during a stage.
-  package struct Step: Sendable {
-    package let phase: Phase
-    /// The broker ids of the nodes that run this step; empty if the step runs on the same machine as `cluster.sh`.
-    package let brokers: [Int]
-    /// The name of a shell function in `cluster.sh`, followed by its arguments.
-    package let command: String
+  /// What a step does.
+  ///
+  /// Output directories store the raw values.
+  package enum Action: String, Codable, Sendable {
+    // The operator does these itself.
+    case waitForBrokers = "wait_for_brokers"
+    case addVoters = "add_voters"
+    /// Each argument is `TOPIC:FACTOR`. Without a topic, it is the minimum for all others.
+    case setReplicas = "set_replicas"
+    case checkCAParameter = "check_ca_parameter"
 
-    package init(_ phase: Phase, on brokers: [Int] = [], _ command: String) {
-      self.phase = phase
-      self.brokers = brokers
-      self.command = command
+    // The others are functions on a node, which print nothing if they succeed, and otherwise the reason.
+    case enableDynamicQuorum = "enable_dynamic_quorum"
+    case setDefaultMinISR = "set_default_min_isr"
+    case setInternalMinISR = "set_internal_min_isr"
+    case checkVoter = "check_voter"
+    case removeOwnCA = "remove_own_ca"
+    case checkClusterID = "check_cluster_id"
+    case checkController = "check_controller"
+    case checkMigrated = "check_migrated"
+    case checkNoZooKeeperBrokers = "check_no_zookeeper_brokers"
+    case checkZooKeeperCurrent = "check_zookeeper_current"
+    case checkDualWrite = "check_dual_write"
+    case checkZooKeeperMode = "check_zookeeper_mode"
+    case convertMetaProperties = "convert_meta_properties"
+    case raiseControllerEpoch = "raise_controller_epoch"
+    case releaseZooKeeper = "release_zookeeper"
+    case startController = "start_controller"
+    case stopController = "stop_controller"
+    case resetController = "reset_controller"
+    case hasSetting = "has_setting"
+    case lacksSetting = "lacks_setting"
+    case checkUsers = "check_users"
+    case setBootstrap = "set_bootstrap"
+    case protectZnodes = "protect_znodes"
+  }
+
+  /// A check that must pass, or a change that is made once, during a stage.
+  package struct Step: Codable, Sendable {
+    package let phase: Phase
+    package let action: Action
+    package let arguments: [String]
+    /// The brokers on whose nodes it runs; empty for an action of the operator.
+    package let brokers: [Int]
+
+    package init(_ phase: Phase, _ action: Action, _ arguments: [String] = [], on brokers: [Int] = []) {
+      (self.phase, self.action, self.arguments, self.brokers) = (phase, action, arguments, brokers)
     }
   }
 

@@ -163,7 +163,7 @@ extension OperatorPolicy {
 
   package var preparesHostedZone: Bool { !cluster.route.tracksResources && cluster.existingZoneID != nil }
 
-  /// Allows the calls of hosted-zone.sh.
+  /// Allows the calls that create and delete the cluster's hosted zone.
   var hostedZone: [YAMLNode] {
     guard preparesHostedZone, let zone = cluster.existingZoneID else { return [] }
     let actions = ["route53:AssociateVPC*", "route53:ChangeResourceRecordSets"]
@@ -199,7 +199,7 @@ extension OperatorPolicy {
   /// An alarm with an EC2 action could terminate any instance (CloudWatch user guide, "Using condition keys to limit alarm actions").
   private func alarms(_ name: String) -> YAMLNode {
     let topics = (has(.stack) ? ["AlarmTopic-*"] : []) + (hasFixedNames ? ["alarms"] : [])
-    // alarm-stack.sh deploys a stack, which has only the operator's own permissions.
+    // `cluster.sh` deploys the alarms as a stack, which has only the operator's own permissions.
     let stack = AlarmStack(of: cluster).name
     let ofStack =
       !cluster.route.tracksResources

@@ -7,7 +7,7 @@ import YAML
 ///
 /// It would create blank volumes, or tag the restored ones before their turn.
 extension Terraform {
-  /// The variable that terraform.sh sets, because `cluster.sh` checks this itself.
+  /// The variable that `cluster.sh` sets, because it checks this itself.
   static let restoreVariable: Mapping.Entry = .init(
     key: "ignores_pending_restore",
     value: ["description": "Only for cluster.sh", "type": "bool", "default": false]
@@ -19,7 +19,7 @@ extension Terraform {
       "A restore of this cluster is not finished. Run ./cluster.sh status, which prints how to finish it.",
   ]
 
-  /// The volumes that a restore has created, and not finished with; see `tag_restore` in set-aside.sh.
+  /// The volumes that a restore has created, and not finished with.
   var restoringVolumes: YAMLNode {
     let tags: [Tag] = Tag.identity(of: stack.cluster) + [Tag(key: "kafka-restore", value: "new/*")]
     return [

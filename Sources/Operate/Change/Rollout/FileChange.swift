@@ -28,7 +28,7 @@ package struct FileChange: Sendable {
       content = old == nil ? .new : .deleted
       return
     }
-    if [RenderManifest.path, "cluster.sh", "operator.json"].contains(where: path.bytewise.elementsEqual) {
+    if [RenderManifest.path, "operator.json"].contains(where: path.bytewise.elementsEqual) {
       // Ignore the lines that list hashes for `roll`. A hash changes only when something else does, and that other change is reported.
       (old, new) = (AcceptedHashes.removed(from: old), AcceptedHashes.removed(from: new))
     }

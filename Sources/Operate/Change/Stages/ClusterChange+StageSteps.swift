@@ -5,7 +5,7 @@ import Services
 import State
 import Text
 
-/// The gates and one-off commands of each stage, which are functions in Operations/Commands/stage*.sh.
+/// The checks and one-off changes of each stage.
 extension ClusterChange {
   private typealias Step = Stage.Step
 
@@ -32,17 +32,16 @@ extension ClusterChange {
     let again = "render, and run `roll`"
     let zooKeeper = "\(Service.zookeeper.name):\(cluster.plainZooKeeperPort)"
     let inKRaftMode = "KAFKA_PROCESS_ROLES: broker"
-    let migrated = Step(.finish, on: firstVoter, "check_migrated \(zooKeeper)")
-    let useListener = "set_bootstrap \(cluster.toolBootstrapServer)"
+    let migrated = Step(.finish, .checkMigrated, [zooKeeper], on: firstVoter)
     return switch kind {
     case .dynamicQuorum:
       (
         "make the controller quorum dynamic",
         [
-          Step(.prepare, on: firstVoter, "enable_dynamic_quorum"),
+          Step(.prepare, .enableDynamicQuorum, on: firstVoter),
           // While a partition gets its new replicas, a higher minimum from the new brokers' files would block writes.
-          Step(.prepare, on: firstVoter, "set_default_min_isr \(cluster.minInSyncReplicas)"),
-          Step(.finish, on: voters, "check_voter"),
+          Step(.prepare, .setDefaultMinISR, ["\(cluster.minInSyncReplicas)"], on: firstVoter),
+          Step(.finish, .checkVoter, on: voters),
         ],
         "with the new nodes in the profile, render again, and run `roll` to add them"
       )
@@ -56,22 +55,22 @@ extension ClusterChange {
       (
         "start a controller beside each ZooKeeper server",
         [
-          Step(.check, on: brokers, "check_cluster_id \(cluster.migration?.clusterID ?? "")"),
-          Step(.finish, on: voters, "check_controller"),
+          Step(.check, .checkClusterID, [cluster.migration?.clusterID ?? ""], on: brokers),
+          Step(.finish, .checkController, on: voters),
         ],
         "set `migration: brokers`, \(again)"
       )
     case .migrateMetadata:
       (
         "put the brokers into migration mode, and copy the metadata to the controllers",
-        [Step(.check, on: voters, "check_controller"), migrated], "set `migration: kraft`, \(again)"
+        [Step(.check, .checkController, on: voters), migrated], "set `migration: kraft`, \(again)"
       )
     case .migrateBrokers:
       (
         "restart the brokers in KRaft mode",
         [
-          Step(.check, on: firstVoter, migrated.command),
-          Step(.finish, on: firstVoter, "check_no_zookeeper_brokers \(zooKeeper)"),
+          Step(.check, migrated.action, migrated.arguments, on: firstVoter),
+          Step(.finish, .checkNoZooKeeperBrokers, [zooKeeper], on: firstVoter),
         ],
         "when you no longer need a rollback, set `migration: finalized`, \(again)"
       )
@@ -79,40 +78,40 @@ extension ClusterChange {
       (
         "disconnect the controllers from ZooKeeper",
         [
-          Step(.check, on: brokers, "has_setting \(inKRaftMode)"),
-          Step(.check, on: firstVoter, "check_no_zookeeper_brokers \(zooKeeper)"),
-          Step(.finish, on: voters, "check_controller"),
+          Step(.check, .hasSetting, [inKRaftMode], on: brokers),
+          Step(.check, .checkNoZooKeeperBrokers, [zooKeeper], on: firstVoter),
+          Step(.finish, .checkController, on: voters),
         ],
         "\(lastMigrationEdit). Then render, and run `roll`"
       )
     case .removeZooKeeper:
-      ("remove ZooKeeper", [Step(.check, on: voters, "lacks_setting \(Migration.variable)")], "")
+      ("remove ZooKeeper", [Step(.check, .lacksSetting, [Migration.variable], on: voters)], "")
     case .revertBrokers:
       (
         "roll the brokers back to migration mode",
-        [Step(.check, on: firstVoter, "check_zookeeper_current \(zooKeeper)")],
+        [Step(.check, .checkZooKeeperCurrent, [zooKeeper], on: firstVoter)],
         "to roll back further, set `migration: controllers`, \(again)"
       )
     case .revertMetadata:
       (
         "roll back to ZooKeeper mode, and set the controllers' metadata aside",
         [
-          Step(.check, on: brokers, "lacks_setting \(inKRaftMode)"),
-          Step(.check, on: firstVoter, "check_dual_write \(zooKeeper)"),
-          Step(.prepare, on: brokers, "convert_meta_properties"),
-          Step(.prepare, on: voters, "stop_controller"),
-          Step(.prepare, on: firstVoter, "raise_controller_epoch \(zooKeeper)"),
-          Step(.prepare, on: firstVoter, "release_zookeeper \(zooKeeper)"),
-          Step(.prepare, on: voters, "reset_controller"),
-          Step(.finish, on: voters, "start_controller"),
-          Step(.finish, on: voters, "check_controller"),
+          Step(.check, .lacksSetting, [inKRaftMode], on: brokers),
+          Step(.check, .checkDualWrite, [zooKeeper], on: firstVoter),
+          Step(.prepare, .convertMetaProperties, on: brokers),
+          Step(.prepare, .stopController, on: voters),
+          Step(.prepare, .raiseControllerEpoch, [zooKeeper], on: firstVoter),
+          Step(.prepare, .releaseZooKeeper, [zooKeeper], on: firstVoter),
+          Step(.prepare, .resetController, on: voters),
+          Step(.finish, .startController, on: voters),
+          Step(.finish, .checkController, on: voters),
         ],
         "to roll back further, remove `migration`, \(again)"
       )
     case .removeControllers:
       (
         "remove the controllers",
-        [Step(.check, on: brokers, "check_zookeeper_mode"), Step(.finish, on: voters, "reset_controller")], ""
+        [Step(.check, .checkZooKeeperMode, on: brokers), Step(.finish, .resetController, on: voters)], ""
       )
     case .addTLS:
       ("add the secured listeners", [], "set `plaintext: clients` under `security`, \(again)")
@@ -120,22 +119,25 @@ extension ClusterChange {
       (
         "switch the traffic between nodes to TLS",
         [
-          Step(.check, on: brokers, "has_setting KAFKA_SSL_KEYSTORE_LOCATION"),
-          Step(.finish, on: brokers, "check_users"),
+          Step(.check, .hasSetting, ["KAFKA_SSL_KEYSTORE_LOCATION"], on: brokers),
+          Step(.finish, .checkUsers, on: brokers),
         ],
         "give every client its credentials and the new port. Then remove `plaintext`, \(again)"
       )
     case .closePlaintext:
-      ("close the plaintext listeners", closingPlaintext(zooKeeper, useListener), "")
+      ("close the plaintext listeners", closingPlaintext(zooKeeper), "")
     case .openPlaintext:
       // Several brokers can use the plaintext listener only once all of them have it.
-      ("go back to plaintext", [Step(brokers.count == 1 ? .prepare : .finish, on: brokers, useListener)], "")
+      (
+        "go back to plaintext",
+        [Step(brokers.count == 1 ? .prepare : .finish, .setBootstrap, [cluster.toolBootstrapServer], on: brokers)], ""
+      )
     case .upgradeRelease:
       ("upgrade the nodes to release \(cluster.release.version)", [], afterUpgrade)
     case .upgradeProtocol:
       (
         "raise the inter-broker protocol version",
-        [Step(.check, on: brokers, "has_setting \(after[0].image(of: .broker) ?? "")")], ""
+        [Step(.check, .hasSetting, [after[0].image(of: .broker) ?? ""], on: brokers)], ""
       )
     }
   }
@@ -145,25 +147,25 @@ extension ClusterChange {
 
   private var addingVoters: [Step] {
     [
-      Step(.deployed, "wait_for_brokers"),
-      Step(.deployed, "add_voters"),
+      Step(.deployed, .waitForBrokers),
+      Step(.deployed, .addVoters),
       // A running broker becomes a controller only at its restart.
-      Step(.finish, "add_voters"),
-      Step(.finish, on: voters, "check_voter"),
+      Step(.finish, .addVoters),
+      Step(.finish, .checkVoter, on: voters),
     ]
   }
 
   private var addingNodes: [Step] {
-    let checks = cluster.security?.parameter != nil ? [Step(.check, "check_ca_parameter")] : []
+    let checks = cluster.security?.parameter != nil ? [Step(.check, .checkCAParameter)] : []
     // With the new replicas in sync, clients do not notice the restart of the first broker.
-    return checks + addingVoters + [Step(.deployed, cluster.replicationCommand)] + cluster.lastGrowthSteps
+    return checks + addingVoters + [Step(.deployed, .setReplicas, cluster.replicationFactors)] + cluster.lastGrowthSteps
   }
 
-  private func closingPlaintext(_ zooKeeper: String, _ useListener: String) -> [Step] {
+  private func closingPlaintext(_ zooKeeper: String) -> [Step] {
     let listener = "KAFKA_INTER_BROKER_LISTENER_NAME: \(cluster.interBrokerListener.name.value)"
-    return (brokers.count > 1 ? [Step(.check, on: brokers, "has_setting \(listener)")] : [])
-      + [Step(.prepare, on: brokers, useListener)]
-      + (cluster.mode == .zookeeper ? [Step(.finish, on: firstVoter, "protect_znodes \(zooKeeper)")] : [])
+    return (brokers.count > 1 ? [Step(.check, .hasSetting, [listener], on: brokers)] : [])
+      + [Step(.prepare, .setBootstrap, [cluster.toolBootstrapServer], on: brokers)]
+      + (cluster.mode == .zookeeper ? [Step(.finish, .protectZnodes, [zooKeeper], on: firstVoter)] : [])
   }
 }
 

@@ -6,12 +6,19 @@ import Diagnostics
 import Services
 
 extension ClusterDescription {
+  /// A hash that `roll` accepts as up to date for one part of a node.
+  package typealias AcceptedHash = (broker: Int, part: String, hash: String)
+
+  package typealias EarlierRenders = (
+    acceptedHashes: [AcceptedHash], predecessors: [String], earlierHashes: [String], mayBePasted: Bool
+  )
+
   /// `subnets` are those of the compose files.
   package init(
     of cluster: Cluster,
     subnets: [String],
     stage: RenderedStage?,
-    history: ClusterScript.EarlierRenders,
+    history: EarlierRenders,
     userDataFile: String
   ) {
     format = Self.currentFormat
@@ -30,6 +37,9 @@ extension ClusterDescription {
     launchHashes = history.acceptedHashes.filter { $0.part == "launch" }.map { "\($0.broker):\($0.hash)" }.joined(
       separator: " "
     )
+    fileHashes = history.acceptedHashes.filter { $0.part != "launch" }.map { "\($0.broker):\($0.part):\($0.hash)" }
+      .joined(separator: " ")
+    deployment = Lifecycle(of: cluster, stage: stage)
     resources = Resources(of: cluster, subnets: subnets)
     network = Network(
       vpc: cluster.network.vpc?.value,
@@ -81,7 +91,9 @@ extension ClusterDescription {
     ssh = SSH(
       user: cluster.operatingSystem.user,
       usesPublicAddress: cluster.network.usesPublicAddressForSSH,
-      admitsLastOperator: ClusterScript.admitsOperator(cluster)
+      // Systems Manager can't reach nodes without an IAM role.
+      admitsLastOperator: network.createsSecurityGroup && !cluster.createsIAMRoles
+        && cluster.network.administrators.isEmpty
     )
     self.stage = stage.map {
       Stage(

@@ -11,7 +11,7 @@ import Services
 /// `format`, so add a property only as an optional, or raise the format.
 package struct ClusterDescription: Codable, Sendable {
   package static let path: String = "operator.json"
-  static let currentFormat: Int = 1
+  static let currentFormat: Int = 2
 
   package struct Node: Codable, Sendable {
     package let broker: Int
@@ -150,6 +150,10 @@ package struct ClusterDescription: Codable, Sendable {
   package let earlierHashes: String
   /// The launch hashes that count as up to date, each as `BROKER:HASH`, with spaces between them; see `AcceptedHashes`.
   package let launchHashes: String
+  /// Likewise for the files on a node, each as `BROKER:NAME:HASH`; nil in format 1.
+  package let fileHashes: String?
+  /// Nil in format 1, whose `cluster.sh` runs those commands itself.
+  let deployment: Lifecycle?
   package let resources: Resources
   package let network: Network
   package let dns: DNS
@@ -166,6 +170,7 @@ package struct ClusterDescription: Codable, Sendable {
   package let tunnel: Tunnel?
   package let userInterfaces: [UserInterface]
 
+  package var lifecycle: Lifecycle { deployment ?? Lifecycle() }
   package var isSecured: Bool { mechanism != nil }
   package var brokers: [Int] { nodes.map(\.broker) }
 

@@ -1,3 +1,5 @@
+import Text
+
 /// The facts that a history records.
 extension History {
   /// What a command has created or seen in AWS.
@@ -6,6 +8,8 @@ extension History {
     /// A security group or an instance profile that the profile has named, and that the user may have pasted.
     case fromProfile = "from-profile"
     case securityGroup = "security-group"
+    /// An instance profile that the user has chosen to keep in a launch template.
+    case keptProfile = "kept-profile"
     /// A snapshot or volume that was left when the data was deleted on purpose.
     case remnant
     /// An instance or volume that the user has confirmed as the cluster's.
@@ -17,6 +21,18 @@ extension History {
   package enum StageProgress: String, Sendable {
     case started, prepared, done
     case votersAdded = "voters-added"
+  }
+
+  /// The network of an instance.
+  package struct Place: Sendable {
+    package let zone: String
+    package let subnet: String?
+    /// Nil if the successor need not keep them.
+    package let securityGroups: [String]?
+
+    package init(zone: String, subnet: String?, securityGroups: [String]?) {
+      (self.zone, self.subnet, self.securityGroups) = (zone, subnet, securityGroups)
+    }
   }
 
   /// One line.
@@ -50,6 +66,21 @@ extension History {
       Self(description: "resource \(cluster) \(kind.rawValue) \(id)\(zone.map { " \($0)" } ?? "")")
     }
 
+    /// Where the successor of a terminated instance must run.
+    ///
+    /// Without a place, it stands for any such line of the broker.
+    package static func network(of broker: Int, _ place: Place? = nil) -> Self {
+      let groups: String? = place?.securityGroups.map { $0.isEmpty ? "None" : $0.joined(separator: ",") }
+      let words: [String?] = ["network \(broker)", place?.zone, place.map { $0.subnet ?? "None" }, groups]
+      return Self(description: words.compactMap(\.self).joined(separator: " "))
+    }
+
+    /// The hash of the last deployment's retention settings, because nothing in AWS shows those of a deleted cluster.
+    package static func retention(_ hash: String) -> Self { Self(description: "retention \(hash)") }
+    package static func restored(_ backup: String) -> Self { Self(description: "restored \(backup)") }
+    /// All nodes have the fix with this marker; `render` reads it.
+    package static func fixed(_ marker: String) -> Self { Self(description: "fixed \(marker)") }
+
     /// The CA has been in Parameter Store.
     package static let authority: Self = Self(description: "authority")
 
@@ -73,6 +104,35 @@ extension History {
   /// The subnets of the instances that were terminated, and have no successor yet.
   package var subnets: [String] {
     values(after: ["network"]).compactMap { $0.dropFirst(2).first }.filter { $0 != "None" }
+  }
+
+  /// Where the broker's terminated instances ran, oldest first.
+  package func places(of broker: Int) -> [Place] {
+    values(after: ["network", "\(broker)"]).filter { $0.count >= 2 }.map { words in
+      let groups: [Substring]? = words.dropFirst(2).first?.bytewise.split(separator: ",").filter { $0 != "None" }
+      return Place(
+        zone: words[0],
+        subnet: words[1] == "None" ? nil : words[1],
+        securityGroups: groups?.map(String.init)
+      )
+    }
+  }
+
+  package var sessionRoles: [String] { values(after: ["role"]).compactMap(\.first) }
+
+  /// The hosted zones in which the cluster has resources.
+  package func zones(of cluster: String) -> [String] {
+    ids(of: .zone, cluster: cluster)
+      + [Resource.placeholder, .association].flatMap { values(after: ["resource", cluster, $0.rawValue]) }
+      .compactMap { $0.dropFirst().first }
+  }
+
+  /// What the next cluster of this name must know once the data is deleted: what is left of that, and optionally the CA.
+  package func legacy(of cluster: String, keepingCA: Bool) -> [Fact] {
+    let kinds: [Resource] = keepingCA ? [.remnant, .key, .parameter] : [.remnant]
+    let starts: [[String]] =
+      kinds.map { ["resource", cluster, $0.rawValue] } + (keepingCA ? [["stage"], ["clients"]] : [])
+    return saved.filter { starts.contains(where: $0.starts) }.map { Fact(description: $0.joined(separator: " ")) }
   }
 
   /// The ids of the cluster's resources of this kind, oldest first.

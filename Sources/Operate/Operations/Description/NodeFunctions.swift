@@ -28,22 +28,25 @@ package struct NodeFunctions: Codable, Sendable {
     grows = stage?.change == .growth || cluster.hasGrown
   }
 
-  var files: [CommandFile] {
-    [
-      .onNode, .nodeChanges, .placement, .kafka, .zookeeperTools, .replicaPlan, .firstRecord, .dailyTools,
-      .restoredData, .access,
+  /// The texts of the shell files; the boot steps share some of them.
+  func files(forStage hasStage: Bool) -> [String] {
+    var files: [NodeFile] = [
+      .onNode, .nodeChanges, .placement, .zookeeperTools, .replicaPlan, .firstRecord, .dailyTools, .restoredData,
+      .access, .grants, usesZooKeeper ? .zookeeper : .controllers,
     ]
-      + [usesZooKeeper ? .zookeeper : .controllers, .splitAcls, .grants]
-      + (changesTopics ? [.createTopic, .topicPlan] : []) + (isSecured ? [.authority] : [])
-      + (grows ? [.stageGrowth] : [])
+    if changesTopics { files.append(.topicPlan) }
+    if isSecured { files.append(.authority) }
+    if grows { files.append(.stageGrowth) }
+    if hasStage { files += [.stageSettings, .stageMigration, .stageSecurity] }
+    let shared: [StepFile] = [.kafka, .splitAcls] + (changesTopics ? [.createTopic] : [])
+    return shared.map(\.text) + files.map(\.text)
   }
 
   /// The variables that the functions read, besides those of the node's own node.env.
-  var settings: [ClusterScript.Setting] {
+  var settings: [ShellSetting] {
     [
-      ("VOTERS", voters.map(String.init).joined(separator: " ")),
-      ClusterScript.flag("DYNAMIC_QUORUM", hasDynamicQuorum),
-      ClusterScript.flag("MIGRATING", isMigrating), ClusterScript.flag("RESTARTS_ONLY_BROKER", restartsOnlyBroker),
+      ("VOTERS", voters.map(String.init).joined(separator: " ")), flag("DYNAMIC_QUORUM", hasDynamicQuorum),
+      flag("MIGRATING", isMigrating), flag("RESTARTS_ONLY_BROKER", restartsOnlyBroker),
     ]
   }
 }
@@ -51,17 +54,17 @@ package struct NodeFunctions: Codable, Sendable {
 extension ClusterDescription {
   /// A bash script that defines the functions that create and edit a CA, which run wherever it is stored.
   package var authorityScript: String {
-    "set -o pipefail; CLUSTER=\(name.shellQuoted) CLIENT_MECHANISM=\((mechanism ?? "").shellQuoted)\n\(CommandFile.authority.text)"
+    "set -o pipefail; CLUSTER=\(name.shellQuoted) CLIENT_MECHANISM=\((mechanism ?? "").shellQuoted)\n\(NodeFile.authority.text)"
   }
 
   /// A bash script that defines the `nodeFunctions`, and runs none.
   package var nodeScript: String {
-    let settings: [ClusterScript.Setting] =
+    let settings: [ShellSetting] =
       [("BROKERS", brokers.map(String.init).joined(separator: " ")), ("RELEASE", release)] + nodeFunctions.settings
     return """
       set -o pipefail; \(settings.map { "\($0.name)=\($0.value.shellQuoted)" }.joined(separator: " ")); . /etc/kafka-node/node.env
       fail() { echo "$*" >&2; exit 1; }
-      \(nodeFunctions.files.map(\.text).joined(separator: "\n"))
+      \(nodeFunctions.files(forStage: stage != nil).joined(separator: "\n"))
       """
   }
 }

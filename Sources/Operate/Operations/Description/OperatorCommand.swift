@@ -1,21 +1,30 @@
 import Cluster
 import Text
 
-/// A command that `cluster.sh` hands to `kafka-cloud-init operate`, in the order of the help.
+/// A command of `cluster.sh`, in the order of the help.
 package enum OperatorCommand: String, CaseIterable, Sendable {
+  case launch, replace, restore, roll, delete, relocate
   case prepare, connect, status, lag, logs, shell, ui, tunnel, stop, start, move, topics, renew, authority
   case uploadBundle = "upload-bundle"
 
   /// Those that the cluster has a use for.
-  static func all(of cluster: Cluster) -> [Self] {
+  package static func all(of cluster: ClusterDescription) -> [Self] {
     allCases.filter {
       switch $0 {
+      case .relocate: cluster.nodes.count > 1 && cluster.nodes.contains { $0.zone != nil }
       case .renew: cluster.isSecured
-      case .authority: cluster.security?.parameter != nil
+      case .authority: cluster.authority != nil
       case .uploadBundle: cluster.bundlePath != nil
       default: true
       }
     }
+  }
+
+  /// Whether the description has all that the command needs.
+  ///
+  /// Format 1 has no `deployment`.
+  package func canRun(on cluster: ClusterDescription) -> Bool {
+    cluster.deployment != nil || ![.launch, .replace, .restore, .roll, .delete, .relocate].contains(self)
   }
 
   package enum Option: String, Sendable {
@@ -25,14 +34,21 @@ package enum OperatorCommand: String, CaseIterable, Sendable {
     case apply = "--apply"
     case authority = "--authority"
     case blankVolumes = "--blank-volumes"
+    case noWait = "--no-wait"
+    case newImage = "--new-image"
+    case andData = "--and-data"
+    case noSnapshot = "--no-snapshot"
   }
 
   /// Its options, besides `--verbose` and `--yes`, which all commands accept.
   package var options: [Option] {
     switch self {
     case .connect, .status, .lag, .logs, .shell, .ui, .tunnel: []
-    case .stop, .start, .move, .authority, .uploadBundle: [.dryRun]
-    case .prepare: [.dryRun, .blankVolumes]
+    case .restore, .stop, .start, .move, .authority, .uploadBundle: [.dryRun]
+    case .prepare, .replace, .relocate: [.dryRun, .blankVolumes]
+    case .launch: [.dryRun, .noWait, .blankVolumes]
+    case .roll: [.dryRun, .newImage]
+    case .delete: [.dryRun, .andData, .noSnapshot]
     case .topics: [.apply, .dryRun]
     case .renew: [.authority, .dryRun]
     }
@@ -41,8 +57,10 @@ package enum OperatorCommand: String, CaseIterable, Sendable {
   /// The names of its operands, in brackets if they are optional.
   package var operands: [String] {
     switch self {
-    case .prepare, .status, .stop, .start, .topics, .renew, .authority, .uploadBundle: []
-    case .move: ["BROKER,BROKER..."]
+    case .launch, .roll, .delete, .prepare, .status, .stop, .start, .topics, .renew, .authority, .uploadBundle: []
+    case .replace: ["BROKER"]
+    case .restore: ["[TIME]"]
+    case .move, .relocate: ["BROKER,BROKER..."]
     case .connect, .tunnel: ["[USER]"]
     case .lag: ["[GROUP]"]
     case .logs: ["BROKER", "[SERVICE]"]
@@ -59,6 +77,45 @@ package enum OperatorCommand: String, CaseIterable, Sendable {
 
   private var explanation: String {
     switch self {
+    case .launch:
+      """
+      Create the cluster, or deploy the rendered files, and wait until it is ready for clients. Running brokers are not restarted.
+      --blank-volumes allows a blank volume for each broker whose data volume is lost.
+      """
+    case .replace:
+      """
+      Replace the broker's instance and keep its data volume. Nothing is terminated unless all other brokers are in sync.
+      --blank-volumes allows a blank volume if the broker's data volume is lost.
+      """
+    case .restore:
+      """
+      Restore all brokers from the last backup at or before TIME, such as 2026-12-21 or 2026-12-21T03:01 (UTC). Newer records are lost.
+      The current volumes are kept. A backup that does not fit the rendered files is refused. Without TIME, list the backups.
+      To bring back only one topic, see docs/restore-topic.md instead.
+      """
+    case .roll:
+      """
+      Deploy all that launch would, and restart or replace one broker at a time. Brokers that are down go first, and the
+      quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
+      It replaces each instance that lacks a fix that protects data, unless its address would change.
+      It first pulls any new container image on the running nodes, and restarts nothing if that fails. It only warns if a
+      new instance may succeed, because it gets other credentials, another proxy or another architecture.
+      It asks before it lets Kafka delete records, starts an upgrade, or revokes a user or ACL that the profile has dropped.
+      After an upgrade there is no way back, except to restore the snapshots that it takes first.
+      --dry-run prints one line "BROKER ACTION" for each outdated broker, and the plan on standard error. It exits with
+      status 1 if the roll would be refused.
+      --new-image also moves the brokers to the latest AMI.
+      """
+    case .delete:
+      """
+      Delete the cluster, after you type its name. Keeps the data volumes, and a hosted zone that you have created.
+      --and-data also deletes the volumes, after a final snapshot of each. --no-snapshot skips the snapshots.
+      """
+    case .relocate:
+      """
+      Move these brokers to their new zones in the profile. Each gets a blank volume and replicates from the other brokers, and its old
+      volume is kept. The old zone may be down. --blank-volumes confirms the blank volumes. If interrupted, run it again to resume.
+      """
     case .prepare:
       """
       Create what pasted user-data needs, and print what to select in the EC2 console. It never creates or changes a launch template, Auto

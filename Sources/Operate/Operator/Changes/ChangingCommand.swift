@@ -1,13 +1,10 @@
-import AWS
-import Operations
+/// What a command, or a part of one, does once its plan is approved.
+typealias Work = (Execution) throws -> Void
 
 /// A command that changes the cluster.
 ///
 /// Under the lock it plans, has the plan approved, applies it, and verifies the result.
 protocol ChangingCommand: Command {
-  /// What the command does once its plan is approved.
-  typealias Work = (Execution) throws -> Void
-
   var needs: Needs { get }
 
   /// Runs the checks, and adds to `draft.plan`. It changes nothing.
@@ -21,8 +18,15 @@ struct Needs {
   /// The kinds of ownership that are enough without a terminal, unless `--yes` would also answer all further questions.
   var unattended: [Classification.Ownership] = [.pasted, .similar]
   var acceptsStoppedCluster: Bool = false
+  var acceptsInterruptedRestore: Bool = false
+  /// Whether it leaves alone a resource that only has one of the cluster's names.
+  ///
+  /// Otherwise such a one is an error.
+  var acceptsUnrelatedResources: Bool = false
   /// Whether the rendered files must fit the running cluster.
   var checksFiles: Bool = true
+  /// Whether it gives a new `cluster_id` to resources that were launched without one.
+  var addsClusterID: Bool = false
   /// Whether the history says that the cluster was launched, even if it has not run.
   var recordsLaunch: Bool = true
 }
@@ -33,6 +37,7 @@ extension ChangingCommand {
   func run(in context: Context) throws -> Int32 {
     try ClusterLock.hold(in: context) {
       let draft: Draft = try Draft(in: context, needs: needs)
+      defer { draft.cleanUp() }
       let work: Work = try plan(in: draft)
       try draft.approve().map(work)
     }

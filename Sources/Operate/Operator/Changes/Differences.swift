@@ -1,13 +1,19 @@
+import AWS
 import Text
 import YAML
 
 /// Says how two documents differ, as `PATH OLD → NEW; ...`.
 ///
-/// The items of a list share its path, so their order doesn't matter.
+/// The items of a list share its path, so their order doesn't matter. A plan ends up in logs, so values that could be secret are left
+/// out: user-data, blocks of text, and all that a compose file has besides images and Kafka's ordinary settings.
 struct Differences: CustomStringConvertible {
+  private static let secretWords: [String] = [
+    "UserData", "PASS", "SECRET", "JAAS", "TOKEN", "KEY", "CREDENTIAL", "USER", "URL", "KAFKA_OPTS",
+  ]
+
   private typealias Leaf = (path: String, value: String)
 
-  private let changes: [String]
+  let changes: [String]
 
   init(from old: YAMLNode?, to new: YAMLNode) {
     let before: [Leaf] = old.map { Self.leaves(of: $0, at: []) } ?? []
@@ -21,15 +27,29 @@ struct Differences: CustomStringConvertible {
         let values: [Leaf] = changed.filter { $0.path == path && balance[[path, $0.value]]?.signum() == sign }
         return values.isEmpty ? "none" : values.map(\.value).joined(separator: " ")
       }
-      return "\(path) \(values(withSign: -1)) → \(values(withSign: 1))"
+      let change: String = "\(values(withSign: -1)) → \(values(withSign: 1))"
+      let label: Substring = path.removingPrefix("services.") ?? path.removingPrefix("Properties.") ?? path[...]
+      let isHidden: Bool = Self.isSecret(path) || change.bytewise.contains("\n")
+      return "\(label.bytewise.replacing("environment.", with: "")) \(isHidden ? "changes" : change)"
     }
   }
 
+  private static func isSecret(_ path: String) -> Bool {
+    secretWords.contains(where: path.bytewise.contains)
+      || path.bytewise.hasPrefix("services.") && !Pattern("[.]image$|[.]environment[.](KAFKA|ZOOKEEPER)_").matches(path)
+  }
+
   private static func leaves(of node: YAMLNode, at path: [String]) -> [Leaf] {
-    switch node.content {
+    if path.last?.bytewise.hasSuffix("Tags") == true, let key: String = node["Key"]?.text {
+      let value: String = node["Value"]?.leaves.compactMap(\.text).joined(separator: " ") ?? ""
+      return [(path.joined(separator: "."), "\(key)=\(value)")]
+    }
+    return switch node.content {
     case .scalar(let scalar): scalar.type == .null ? [] : [(path.joined(separator: "."), scalar.text)]
     case .sequence(let items): items.flatMap { leaves(of: $0, at: path) }
-    case .mapping(let mapping): mapping.entries.flatMap { leaves(of: $0.value, at: path + [$0.key]) }
+    // The functions that assemble user-data count as one value.
+    case .mapping(let mapping):
+      mapping.entries.flatMap { leaves(of: $0.value, at: path.last == "UserData" ? path : path + [$0.key]) }
     }
   }
 

@@ -3,43 +3,52 @@ import Operations
 import Text
 
 /// A plan in the making, for a cluster that has passed the checks that all changes share.
-final class Draft {
+final class Draft: Situated {
   /// The seconds that it takes to read a warning.
   static let longReading: Int = 20
 
-  let context: Context
-  let network: ClusterNetwork
-  let classification: Classification
-  private(set) var records: Records
+  private(set) var situation: Situation
+  let needs: Needs
+  /// Whether it is made while an approved plan is applied, which has had the checks that a user must see.
+  let isRevision: Bool
   var plan: Plan = Plan()
+  /// Whether the plan must be approved, even if it has no question of its own.
+  var needsApproval: Bool = false
+  /// The DNS records that every wait keeps up to date.
+  var dns: DNSChanges?
+  /// Removes what planning has created.
+  var cleanUp: () -> Void = {}
   /// Whether the plan can lose data or widen access.
   private(set) var isRisky: Bool = false
   private var readingSeconds: Int = 0
-  private let needs: Needs
 
-  var inventory: Inventory { records.inventory }
-  var cluster: ClusterDescription { context.cluster }
-  var situation: Situation {
-    Situation(context: context, network: network, classification: classification, records: records)
+  /// An empty plan, without any check.
+  init(in situation: Situation, needs: Needs, isRevision: Bool = false) {
+    (self.situation, self.needs, self.isRevision) = (situation, needs, isRevision)
   }
 
-  init(in context: Context, needs: Needs) throws {
-    let inventory: Inventory = try context.inventory()
+  convenience init(in context: Context, needs: Needs) throws {
+    // The command that held the lock before may have added to the history.
+    var records: Records = Records(inventory: try context.inventory(), history: try context.directory.history())
+    var plan: Plan = Plan()
+    if needs.addsClusterID { ClusterIDTags.plan(for: &records, in: &plan) }
+    let inventory: Inventory = records.inventory
     InstanceAdvice(survey: Survey(of: inventory), context: context).onClusterID.forEach(context.console.log)
     guard inventory.foreign.isEmpty else {
       throw Failure("another cluster named \(context.cluster.name) is running in this region. Choose a different name.")
     }
-    try context.checkNoRestoreIsPending(in: inventory)
+    if !needs.acceptsInterruptedRestore { try context.checkNoRestoreIsPending(in: inventory) }
     if inventory.isStopped && !needs.acceptsStoppedCluster { throw context.stoppedFailure }
-
-    (self.context, self.needs) = (context, needs)
-    // The command that held the lock before may have added to the history.
-    records = Records(inventory: inventory, history: try context.directory.history())
-    network = try ClusterNetwork(of: records, in: context)
-    classification = try Classification(
+    let network: ClusterNetwork = try ClusterNetwork(of: records, in: context)
+    let classification: Classification = try Classification(
       of: records,
       evidence: AccountEvidence(records: records, network: network, context: context)
     )
+    self.init(
+      in: Situation(context: context, network: network, classification: classification, records: records),
+      needs: needs
+    )
+    self.plan = plan
     remember(classification.facts)
     if classification.ownership == .disputed {
       planDispute()
@@ -50,7 +59,18 @@ final class Draft {
   }
 
   /// The history gets these facts only if the plan is approved.
-  func remember(_ facts: [History.Fact]) { records.history.pending += facts }
+  func remember(_ facts: [History.Fact]) { situation.records.history.pending += facts }
+
+  /// Lists the resources again, optionally in another way.
+  func reload(changing change: (inout Inventory.View) -> Void = { _ in }) throws {
+    situation.records.inventory = try inventory.reloaded(in: context, changing: change)
+  }
+
+  /// For a resource that has one of the cluster's names, but not its tags.
+  func refuse(unrelated kind: String, named name: String) throws(Failure) {
+    guard needs.acceptsUnrelatedResources else { throw Failure(unrelated: kind, named: name) }
+    plan.add("Keep the \(kind) \(name), which does not belong to this cluster.")
+  }
 
   /// Notes that the plan can lose data or widen access, which a cluster that doesn't exist yet can't.
   func markAsRisky() { isRisky = isRisky || inventory.hasVolumesOrInstances }
@@ -66,13 +86,17 @@ final class Draft {
   /// Nil for a dry run.
   func approve() throws -> Execution? {
     if plan.deletes && !context.options.contains(.yes) { allowReading(forSeconds: Self.longReading) }
-    return try Execution(
-      approving: plan,
-      for: records,
-      in: context,
-      readingSeconds: readingSeconds,
-      isLaunch: needs.recordsLaunch || classification.state == .launched
-    )
+    return try Execution(approving: self, readingSeconds: readingSeconds)
+  }
+
+  /// The plan with what follows from all of it.
+  var completedPlan: Plan {
+    var completed: Plan = plan
+    if context.effects.variable("USE_SSH") != nil {
+      completed.add("Reach the nodes over SSH if Systems Manager is denied, because USE_SSH is set.")
+    }
+    if needsApproval && !plan.questions.contains(where: { $0.option == .yes }) { completed.ask("Apply this plan?") }
+    return completed
   }
 
   private var historyPath: String { context.directory.path(of: History.launchedPath) }

@@ -3,69 +3,119 @@ import Operations
 import Platform
 
 /// An approved plan, and the cluster as it was last seen while that plan is applied.
-final class Execution {
-  let context: Context
-  let plan: ApprovedPlan
-  private(set) var records: Records
-  private let isLaunch: Bool
+final class Execution: Situated {
+  private(set) var situation: Situation
+  private(set) var plan: ApprovedPlan
+  private let needs: Needs
+  private var dns: DNSChanges?
+  /// What the user has been told and asked.
+  private var shown: [Plan]
 
-  var inventory: Inventory { records.inventory }
+  /// Whether the history counts as the proof of a launch.
+  var recordsLaunch: Bool { needs.recordsLaunch || classification.state == .launched }
 
-  /// Prints the plan, asks its questions, and checks that it is still current.
-  ///
-  /// Nil for a dry run. `isLaunch` says whether the history then counts as the proof of a launch.
-  init?(approving draft: Plan, for records: Records, in context: Context, readingSeconds: Int = 0, isLaunch: Bool)
-    throws
-  {
-    let ssh: [String] =
-      context.effects.variable("USE_SSH") == nil
-      ? [] : ["Reach the nodes over SSH if Systems Manager is denied, because USE_SSH is set."]
-    let sentences: [String] = draft.sentences + ssh
-    let text: String = (["Plan:"] + (sentences.isEmpty ? ["Nothing to change."] : sentences)).joined(separator: "\n  ")
+  /// Prints the plan, asks its questions, and checks that it is still current; nil for a dry run.
+  init?(approving draft: Draft, readingSeconds: Int) throws {
+    let (context, plan): (Context, Plan) = (draft.context, draft.completedPlan)
     if context.options.contains(.dryRun) {
-      context.console.print(text)
+      // Scripts read the brokers' actions from the standard output of `roll --dry-run`.
+      (context.command == .roll ? context.console.log : context.console.print)(plan.text)
       return nil
     }
-    context.console.log(text)
-    (self.context, self.records, plan) = (context, records, try draft.approve(confirmingBy: context.confirm))
-    self.isLaunch = isLaunch
-    if readingSeconds > 0 && draft.questions.isEmpty && context.console.isInteractive {
-      context.console.log("Press Ctrl-C within \(readingSeconds) seconds to cancel.")
+    context.console.log(plan.text)
+    self.plan = try plan.approve(confirmingBy: context.confirm)
+    (situation, needs, dns, shown) = (draft.situation, draft.needs, draft.dns, [plan])
+    if readingSeconds > 0 && plan.questions.isEmpty && console.isInteractive {
+      console.log("Press Ctrl-C within \(readingSeconds) seconds to cancel.")
       try context.effects.clock.sleep(seconds: Double(readingSeconds))
     }
+    try checkIsCurrent(orElse: "nothing was changed")
+    try remember(draft.history.pending)
+  }
+
+  /// Has a second plan approved, for changes that can be computed only after the first has been applied.
+  func planAgain(_ make: (Draft) throws -> Void) throws {
     try reload()
-    let changed: [String] = Set(
-      Self.basis(of: inventory).symmetricDifference(Self.basis(of: records.inventory)).map { $0[0] }
-    ).sorted()
+    let draft: Draft = Draft(in: situation, needs: needs)
+    try make(draft)
+    try reload()
+    let second: Plan = draft.completedPlan
+    console.log(second.text)
+    let approved: ApprovedPlan = try second.approve(after: plan, confirmingBy: context.confirm)
+    try checkIsCurrent(orElse: "only the first plan was applied")
+    (plan, shown) = (approved, shown + [second])
+    try remember(draft.history.pending)
+  }
+
+  /// Plans on the cluster as it is now, and prints and asks only what is new.
+  ///
+  /// It throws if that would destroy more than was approved, except by the `joining` actions. Those are for what this command has
+  /// caused to exist.
+  @discardableResult
+  func revise<Value>(joining: [Plan.Action] = [], _ make: (Draft) throws -> Value) throws -> Value {
+    let draft: Draft = Draft(in: situation, needs: needs, isRevision: true)
+    let value: Value = try make(draft)
+    var news: [String] = draft.plan.sentences.filter { sentence in !shown.contains { $0.sentences.contains(sentence) } }
+    func tell() {
+      for sentence in news { console.log("Added to the plan: \(sentence)") }
+      news = []
+    }
+    plan = try draft.plan.approve(within: plan, joining: joining) { question in
+      if shown.contains(where: { $0.questions.contains(question) }) { return }
+      tell()
+      try context.confirm(question)
+    }
+    tell()
+    shown.append(draft.plan)
+    try remember(draft.history.pending)
+    return value
+  }
+
+  /// Runs a check that would add to a plan, and forgets what it adds.
+  func inspect<Value>(_ check: (Draft) throws -> Value) rethrows -> Value {
+    try check(Draft(in: situation, needs: needs, isRevision: true))
+  }
+
+  private func checkIsCurrent(orElse outcome: String) throws {
+    let planned: Set<[String]> = inventory.basis
+    try reload()
+    let changed: [String] = Set(planned.symmetricDifference(inventory.basis).map { $0[0] }).sorted()
     guard changed.isEmpty else {
       throw Failure(
-        "the cluster's resources differ from those in the plan, so nothing was changed. Check \(changed.joined(separator: " ")), then run this command again."
+        "the cluster's resources differ from those in the plan, so \(outcome). Check \(changed.joined(separator: " ")), then run this command again."
       )
     }
-    try remember(records.history.pending)
   }
 
-  /// What a plan depends on, each with its id first.
-  ///
-  /// States and attachments are left out, because they change while an instance boots.
-  private static func basis(of inventory: Inventory) -> Set<[String]> {
-    Set(
-      inventory.members.map { ["\($0.id)"] } + inventory.dataVolumes.map { ["\($0.volume.id)", "\($0.broker)"] }
-        + inventory.restoreVolumes.map { ["\($0.volume.id)", $0.tag.role?.rawValue ?? ""] }
-    )
+  /// Lists the resources again, optionally in another way.
+  func reload(changing change: (inout Inventory.View) -> Void = { _ in }) throws {
+    situation.records.inventory = try inventory.reloaded(in: context, changing: change)
   }
 
-  func reload() throws { records.inventory = try inventory.reloaded(in: context) }
+  /// Writes the planned DNS records of the instances that are listed now.
+  func updateDNS() throws {
+    var changes: DNSChanges? = dns
+    try changes?.apply(in: self)
+    dns = changes
+  }
 
   func remember(_ facts: [History.Fact]) throws {
     if facts.isEmpty { return }
-    try context.directory.record([.place(account: context.account, region: context.region)] + facts, isLaunch: isLaunch)
-    records.history = try context.directory.history()
+    try context.directory.record([context.place] + facts, isLaunch: recordsLaunch)
+    situation.records.history = try context.directory.history()
   }
 
   func forget(_ fact: History.Fact) throws {
     try context.directory.forget(fact)
-    records.history = try context.directory.history()
+    situation.records.history = try context.directory.history()
+  }
+
+  /// Lists the resources until `problem` finds none.
+  func wait(advice: String? = nil, until problem: () throws -> String?) throws {
+    try context.wait(advice: advice) {
+      try reload()
+      return Progress(problem: try problem())
+    }
   }
 
   /// Lists the resources again, and throws unless `problem` finds none.
@@ -85,12 +135,37 @@ final class Execution {
   }
 }
 
+extension Inventory {
+  /// What a plan depends on, each with its id first.
+  ///
+  /// States and attachments are left out, because they change while an instance boots.
+  var basis: Set<[String]> {
+    Set(
+      members.map { ["\($0.id)"] } + dataVolumes.map { ["\($0.volume.id)", "\($0.broker)"] }
+        + restoreVolumes.map { ["\($0.volume.id)", $0.tag.role?.rawValue ?? ""] }
+    )
+  }
+}
+
+extension Plan {
+  fileprivate var text: String {
+    (["Plan:"] + (sentences.isEmpty ? ["Nothing to change."] : sentences)).joined(separator: "\n  ")
+  }
+}
+
 extension Context {
+  /// The first line of the history.
+  var place: History.Fact { .place(account: account, region: region) }
+
   /// Throws unless the user says yes.
   ///
   /// No answer means no.
   func confirm(_ question: Plan.Question) throws {
     if options.contains(where: { $0.rawValue == question.option?.rawValue }) { return }
+    if let answer: String = question.answer {
+      if try console.ask(question.text) == answer { return }
+      throw Failure("cancelled, because the answer was not \(answer). To confirm without a prompt, pass --yes.")
+    }
     if try console.confirms(question.text) { return }
     throw Failure(
       question.option.map { "cancelled. To confirm without a prompt, pass \($0.rawValue)." }

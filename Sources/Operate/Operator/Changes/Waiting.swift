@@ -5,20 +5,30 @@ enum Progress {
   case done
   /// A wait without a reason never times out.
   case waiting(String?)
+
+  init(problem: String?) { self = problem.map(Self.waiting) ?? .done }
 }
 
 extension Context {
   /// How long a wait may take, in seconds, unless `PATIENCE` is set.
   private static let defaultPatience: Int = 2_400
 
-  /// Looks every five seconds, and reports each new reason.
-  func wait(until look: () throws -> Progress) throws {
-    let deadline: Double = effects.clock.now + Double(effects.seconds(in: "PATIENCE") ?? Self.defaultPatience)
+  /// Looks every five seconds, and reports each new reason with the `hint`.
+  ///
+  /// The `advice` is for a timeout.
+  func wait(
+    atMost seconds: Int = .max,
+    advice: String? = nil,
+    hint: String? = nil,
+    until look: () throws -> Progress
+  ) throws {
+    let deadline: Double =
+      effects.clock.now + Double(min(seconds, effects.seconds(in: "PATIENCE") ?? Self.defaultPatience))
     var reported: String?
     while case .waiting(let reason) = try look() {
       if let reason {
-        guard effects.clock.now < deadline else { throw Failure("timed out: \(reason). \(usualAdvice)") }
-        if reason != reported { console.log("Waiting: \(reason)") }
+        guard effects.clock.now < deadline else { throw Failure("timed out: \(reason). \(advice ?? usualAdvice)") }
+        if reason != reported { console.log("Waiting: \(reason)\(hint.map { ". \($0)" } ?? "")") }
       }
       reported = reason
       try effects.pause(seconds: 5)

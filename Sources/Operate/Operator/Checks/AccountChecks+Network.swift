@@ -23,7 +23,9 @@ extension AccountChecks {
         continue
       }
       guard route.leadsToInternetGateway else { continue }
-      if cluster.launch.createsGroups, try context.files.launchTemplate(of: node).fixedAddress != nil {
+      if cluster.launch.createsGroups, !cluster.launch.tracksResources,
+        try context.files.launchTemplate(of: node).fixedAddress != nil
+      {
         findings.append(
           .warning(
             "\(id) routes to an internet gateway, but a node with a fixed address gets no public IP address. \(reason) Use a subnet with a NAT gateway."
@@ -42,7 +44,9 @@ extension AccountChecks {
 
   /// Route 53 rejects a DNS record outside the zone's domain (its developer guide, "Working with records").
   @Sendable func checkHostedZone(into findings: inout [Finding]) throws {
-    guard let id: ID<HostedZone> = cluster.dns.existingZone.map(ID.init), situation.inventory.members.isEmpty else {
+    guard let id: ID<HostedZone> = cluster.dns.existingZone.map(ID.init),
+      situation.inventory.members.isEmpty || context.command == .roll
+    else {
       return
     }
     let domain: String = try aws.hostedZone(id).domain
@@ -64,7 +68,10 @@ extension AccountChecks {
     // A cluster in another region or account can use the same hosted zone.
     findings += try records.compactMap { record in
       record.isPlaceholder
-        ? try claims.refusal(ofReserved: record.host).map(Finding.error)
+        ? try claims.refusal(
+          ofReserved: record.host,
+          canAsk: context.command == .prepare || cluster.launch.needsOwnGroup
+        ).map(Finding.error)
         : .warning(
           "\(record.host) already resolves to \(record.values.joined(by: " ")). If another cluster uses that name, change nodes.host."
         )

@@ -39,37 +39,58 @@ struct AccountChecks: Sendable {
   var cluster: ClusterDescription { situation.cluster }
   var aws: AWSClient { context.aws.attempting(times: 2) }
 
-  /// Prints the findings, and throws if one is an error.
-  static func run(in draft: Draft) throws {
-    let (context, nodes): (Context, [ClusterDescription.Node]) = (draft.context, draft.inventory.nodesWithoutInstance)
-    if nodes.isEmpty { return }
-    draft.plan.add(
-      draft.cluster.resources.cost.map { "The cluster costs \($0)." }
-        ?? "The monthly cost is unknown; run kafka-cloud-init plan to see which prices are missing."
-    )
+  /// Whether a node has no instance of its type yet.
+  private let needsCapacity: Bool
+
+  /// Prints the findings about these nodes' new instances, and throws if one is an error.
+  static func run(for nodes: [ClusterDescription.Node], in draft: Draft) throws {
+    let context: Context = draft.context
+    // An instance without a broker is still booting.
+    if nodes.isEmpty || !draft.inventory.members(of: nil).isEmpty { return }
+    let types: [String] = try nodes.map(context.files.instanceType)
+    let needsCapacity: Bool = zip(nodes, types).contains { node, type in
+      draft.inventory.members(of: node.broker).map(\.instance.type) != [type]
+    }
+    if needsCapacity {
+      draft.allowReading(forSeconds: 5)
+      draft.plan.add(
+        draft.cluster.resources.cost.map { "The cluster costs \($0)." }
+          ?? "The monthly cost is unknown; run kafka-cloud-init plan to see which prices are missing."
+      )
+    }
     let findings: [Finding] = try Self(
       situation: draft.situation,
       nodes: nodes,
-      types: nodes.map(context.files.instanceType)
+      types: types,
+      needsCapacity: needsCapacity
     ).findings()
-    for finding in findings { context.console.log("\(finding)") }
+    for finding in findings { context.console.logOnce("\(finding)") }
     if findings.contains(where: \.isError) {
       throw Failure(
-        "Nothing was changed. Fix the errors above and run \(context.script) \(context.command.rawValue) again."
+        "Nothing was \(context.command == .prepare ? "changed" : "launched"). Fix the errors above and run \(context.script) \(context.command.rawValue) again."
       )
     }
-    draft.allowReading(forSeconds: findings.isEmpty ? 5 : Draft.longReading)
+    if context.command == .launch, context.console.isInteractive,
+      findings.contains(where: { "\($0)".bytewise.hasPrefix("warning: subnet-") })
+    {
+      draft.plan.ask(
+        "A subnet has no outbound internet access, so its nodes need a proxy or mirrors to start. Launch anyway?"
+      )
+    }
+    if !findings.isEmpty { draft.allowReading(forSeconds: Draft.longReading) }
     if try SessionPlugin.version(in: context.effects) == nil {
-      context.console.log(
+      context.console.logOnce(
         "note: \(context.script) tunnel, ui and shell need the Session Manager plugin: \(SessionPlugin.page)"
       )
     }
   }
 
   private func findings() throws -> [Finding] {
+    let capacity: [Check] = [
+      ("instance type", checkOfferings), ("account plan", checkPlan), ("vCPU quota", checkQuota),
+    ]
     let checks: [Check] =
-      [
-        ("instance type", checkOfferings), ("account plan", checkPlan), ("vCPU quota", checkQuota),
+      (needsCapacity ? capacity : []) + [
         ("outbound access", checkOutboundAccess), ("hosted zone", checkHostedZone), ("DNS", checkDNS),
         ("Docker range", checkDockerRanges),
       ] + cluster.resources.volumeKeys.map { key in ("EBS key", { try check(volumeKey: key, into: &$0) }) }
@@ -82,7 +103,7 @@ struct AccountChecks: Sendable {
         return (findings, "note: skipped the \(name) check: \(Console.message(of: error).lastLine)")
       }
     }
-    results.compactMap(\.note).forEach(context.console.log)
+    results.compactMap(\.note).forEach(context.console.logOnce)
     return results.flatMap(\.findings).uniqued(by: \.self)
   }
 
@@ -121,7 +142,9 @@ struct AccountChecks: Sendable {
     let needed: Int = try details().filter { standard.matches($0.name) }.reduce(0) { sum, type in
       sum + type.vCPUs * types.count { $0 == type.name }
     }
-    let used: Int = try aws.instances(in: [.pending, .running]).filter { $0.isOnDemand && standard.matches($0.type) }
+    let replaced: [ID<Instance>] = situation.inventory.members(ofAny: nodes.map(\.broker)).map(\.id)
+    let used: Int = try aws.instances(in: [.pending, .running])
+      .filter { $0.isOnDemand && standard.matches($0.type) && !replaced.contains($0.id) }
       .reduce(0) { $0 + $1.vCPUs }
     guard needed > 0, used + needed > quota else { return }
     findings.append(

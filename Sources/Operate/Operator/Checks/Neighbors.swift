@@ -11,7 +11,7 @@ struct Neighbors {
   init(in context: Context) { self.context = context }
 
   /// The other clusters whose volumes have this cluster's id in that tag.
-  private func clusters(withIDIn tag: String) throws -> [String] {
+  func clusters(withIDIn tag: String) throws -> [String] {
     guard let id: String = cluster.id else { return [] }
     let volumes: [EBSVolume] = try context.aws.volumes(tagged: (tag, id)).filter { $0.state != .deleting }
     return Set(volumes.compactMap(\.clusterName)).subtracting([cluster.name]).sorted()

@@ -6,11 +6,12 @@ import State
 ///
 /// A user who rendered over the deployed files has seen the change in the warnings of `render`. Other files may undo a change that
 /// nobody here has seen.
-struct OlderFilesCheck {
+struct OlderFilesCheck: Planning {
   let draft: Draft
-
-  private var context: Context { draft.context }
-  private var cluster: ClusterDescription { draft.cluster }
+  /// The template of the cluster's stack, if it has one.
+  var deployedTemplate: String?
+  /// The compose file on the first broker's node, which somebody may have installed by hand.
+  var installedFile: ComposeFile?
 
   /// Must follow the rest of the plan.
   func run() throws {
@@ -18,35 +19,39 @@ struct OlderFilesCheck {
     let node: ClusterDescription.Node = cluster.nodes[0]
     let template: TemplateReference? = try nextTemplate(of: node)
     let own: String = try context.files.userData(of: node).hash
-    let deployed: String = hash(of: try template.flatMap(context.aws.version))
-    if deployed == own { return }
-    let wasDeployed: Bool = try template.map(context.aws.allVersions)?.contains { hash(of: $0) == own } == true
+    let deployed: String = try template.flatMap(aws.version)?.userData.hash ?? UserData("").hash
+    let wasDeployed: Bool =
+      try deployed != own && template.map(aws.allVersions)?.contains { $0.userData.hash == own } == true
     // The files look like the next step. But if an earlier version has them, somebody has deployed them and gone back since.
-    if cluster.hadFiles(hashed: deployed) && (cluster.hadFiles(hashed: own) || !wasDeployed) { return }
-
+    let isDescended: Bool =
+      deployed == own || cluster.hadFiles(hashed: deployed) && (cluster.hadFiles(hashed: own) || !wasDeployed)
+    if isDescended && isTemplateDescended && isInstalledFileKnown { return }
     // A job that renders into an empty directory has no earlier hashes, and no history either.
     let hasWholeLineage: Bool = !cluster.earlierHashes.isEmpty && !cluster.hadFiles(hashed: Lineage.gap)
-    if hasWholeLineage || draft.records.history.hasRecordedLaunch && wasDeployed {
+    let wasOvertaken: Bool = cluster.earlierHashes.isEmpty && !isTemplateDescended || !isDescended && wasDeployed
+    if hasWholeLineage || history.hasRecordedLaunch && wasOvertaken {
       draft.plan.add(
         "These files are not based on what is deployed, so they may undo somebody else's change. Did you run git pull?"
       )
     } else {
       draft.plan.add("These files do not record what they were rendered over, so they may undo somebody else's change.")
-      guard context.console.isInteractive else { return }
+      guard console.isInteractive else { return }
     }
     draft.plan.ask("The plan can lose data or widen access. Apply it from these files?")
   }
 
-  private func hash(of version: TemplateVersion?) -> String {
-    UserData(base64: version?.data.encodedUserData ?? "").hash
+  private var isTemplateDescended: Bool {
+    guard let hash: String = deployedTemplate?.templateHash else { return true }
+    return hash == context.files.template?.templateHash || cluster.hadFiles(hashed: hash)
   }
 
-  /// That of the node's next instance; nil if its Auto Scaling group doesn't exist.
-  private func nextTemplate(of node: ClusterDescription.Node) throws -> TemplateReference? {
-    let running: String? = draft.inventory.members(of: node.broker).compactMap(\.instance.autoScalingGroup).first
-    guard let group: String = running ?? (cluster.launch.createsGroups ? node.group : nil) else {
-      return TemplateReference(latestOf: node.group)
-    }
-    return try context.aws.autoScalingGroup(named: group)?.template
+  private var isInstalledFileKnown: Bool {
+    guard let hash: String = installedFile?.hash else { return true }
+    return cluster.accepts(hash, for: .composeFile, of: cluster.brokers[0]) || cluster.hadFiles(hashed: hash)
   }
+}
+
+extension String {
+  /// The hash of a CloudFormation template, which is the same after CloudFormation has stored it.
+  var templateHash: String { Lineage.hash(ofTemplate: asUnixFile) }
 }

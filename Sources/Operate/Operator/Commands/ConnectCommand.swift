@@ -13,7 +13,7 @@ struct ConnectCommand: Command {
     let inventory: Inventory = try context.inventory()
     let member: Member = try context.servingMember(in: inventory)
     let exampleServers: String =
-      try clients.instanceListener.map { try Self.servers(of: $0, in: inventory) } ?? clients.bootstrapServers
+      try clients.instanceListener.map { try inventory.servers(of: $0) } ?? clients.bootstrapServers
     // A host name without a domain has no DNS record.
     let servers: String = clients.bootstrapServers.bytewise.contains(".") ? clients.bootstrapServers : exampleServers
     func filledIn(_ lines: [String]) -> String {
@@ -63,24 +63,5 @@ struct ConnectCommand: Command {
     context.console.print(
       "To test them, copy that directory to a machine in the VPC and run:\n\n    kcat -F kcat.conf \(test)"
     )
-  }
-
-  private static func servers(of listener: ClusterDescription.Clients.InstanceListener, in inventory: Inventory)
-    throws(Failure) -> String
-  {
-    let host: KeyPath<Instance, String?> =
-      switch listener.host {
-      case .publicAddress: \.publicAddress
-      case .publicName: \.publicName
-      case .privateAddress: \.privateAddress
-      case .privateName: \.privateName
-      }
-    let hosts: [String] = inventory.running.compactMap { $0.instance[keyPath: host] }.filter { !$0.isEmpty }
-    if hosts.isEmpty {
-      throw Failure(
-        "no instance has a \(listener.host.fieldName), which the listener on port \(listener.port) advertises. Use public subnets."
-      )
-    }
-    return hosts.map { "\($0):\(listener.port)" }.joined(separator: ",")
   }
 }

@@ -23,7 +23,7 @@ struct PrepareCommand: Command {
   private func prepare(in draft: Draft) throws {
     let context: Context = draft.context
     let untagged: [UntaggedInstance] = try UntaggedSearch(context: context, inventory: draft.inventory).run()
-    let group: SecurityGroupChanges? = try SecurityGroupChanges(in: draft.situation)
+    let group: SecurityGroupChanges? = try SecurityGroupChanges(in: draft)
     let review: PasteReview = try PasteReview(of: draft.situation, untagged: untagged, securityGroup: group?.id)
     InstanceAdvice(survey: Survey(of: draft.inventory), context: context).onUnsuitableGroups.forEach(
       context.console.log
@@ -68,22 +68,39 @@ private struct Preparation {
   private let volumes: DataVolumeChanges
   private let backups: BackupPolicyChanges
   private let tags: DataVolumeTags
-  private var dns: DNSChanges?
+
   private var alarms: AlarmStackChanges?
 
   init(planningIn draft: Draft, securityGroup: SecurityGroupChanges?, beside untagged: [UntaggedInstance]) throws {
     situation = draft.situation
-    draft.remember([.place(account: draft.context.account, region: draft.context.region)])
-    lostVolumes = try LaunchChecks(draft: draft, untagged: untagged).run()
-    prerequisites = try Prerequisites(planningIn: draft, securityGroup: securityGroup, beside: untagged)
+    draft.remember([draft.context.place])
+    // A command that creates no instance can wait for the questions about lost volumes until it would create one.
+    let createsVolumes: Bool = draft.cluster.dataVolume.isClaimed && !draft.inventory.brokersWithoutVolume.isEmpty
+    let checks: LaunchChecks = LaunchChecks(draft: draft, untagged: untagged)
+    lostVolumes = try checks.run(forBlankVolumes: createsVolumes || draft.classification.state == .new)
+    try draft.checkDataVolumes()
+    if !draft.cluster.dataVolume.isClaimed { try draft.inventory.running.forEach(draft.checkVolumeOutlives) }
+    let authority: AuthorityChanges? = try AuthorityChanges(forInstancesIn: draft)
+    try authority?.planEncryption(in: draft)
+    prerequisites = try Prerequisites(
+      planningIn: draft,
+      securityGroup: securityGroup,
+      authority: authority,
+      reservesNames: true,
+      beside: untagged
+    )
     volumes = DataVolumeChanges(planningIn: draft, holding: lostVolumes?.held ?? [])
     backups = try BackupPolicyChanges(planningIn: draft)
     tags = try DataVolumeTags(planningIn: draft)
-    dns = try DNSChanges(
+    draft.dns = try DNSChanges(
       of: draft.cluster.nodes.filter { !draft.inventory.members(of: $0.broker).isEmpty },
       planningIn: draft
     )
-    alarms = try AlarmStackChanges(planningIn: draft, backupPolicy: backups.id)
+    alarms = try AlarmStackChanges(
+      planningIn: draft,
+      backupPolicy: backups.id,
+      hasAllInstances: draft.inventory.brokersWithoutInstance.isEmpty
+    )
     // Fails now if a zone has no subnet.
     _ = try SubnetChoice(in: situation).subnets(of: draft.inventory.nodesWithoutInstance)
     try OlderFilesCheck(draft: draft).run()
@@ -91,14 +108,14 @@ private struct Preparation {
   }
 
   mutating func apply(in execution: Execution) throws -> ConsoleSteps {
-    try lostVolumes?.saveRemainingVolumes()
+    try lostVolumes?.saveRemainingVolumes(in: execution)
     try prerequisites.apply(in: execution)
     try volumes.apply(in: execution)
     let backupPolicy: Result<ID<LifecyclePolicy>?, Failure> = try backups.apply(in: execution)
     if case .success(let policy?) = backupPolicy { try alarms?.watch(policy, in: execution) }
     if let lostVolumes {
-      try lostVolumes.waitForTakeover(in: execution) { try dns?.apply(in: execution) }
-      try volumes.create(for: lostVolumes.brokers, in: execution)
+      try lostVolumes.waitForTakeover(in: execution)
+      try execution.createBlankVolumes(for: lostVolumes.brokers)
     }
     try execution.reload()
     // No later error may leave a broker out of the history or the backups.
@@ -107,17 +124,10 @@ private struct Preparation {
       try execution.remember([.launched(brokers.sorted())])
     }
     try tags.applyBackupTag(in: execution)
-    try dns?.apply(in: execution)
+    try execution.updateDNS()
     try tags.applyRequirements(in: execution)
-
     try execution.verify {
-      guard let problem: String = tags.problem(in: execution.inventory) else {
-        return try volumes.problem(in: execution.inventory) ?? prerequisites.problem()
-      }
-      // A launch template creates its volume at any time.
-      try tags.applyBackupTag(in: execution)
-      try tags.applyRequirements(in: execution)
-      return problem
+      try tags.problem(in: execution) ?? volumes.problem(in: execution.inventory) ?? prerequisites.problem()
     }
     try alarms?.apply(in: execution)
     _ = try backupPolicy.get()

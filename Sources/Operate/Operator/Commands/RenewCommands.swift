@@ -130,8 +130,6 @@ struct RotateAuthorityCommand: ChangingCommand {
 }
 
 extension Execution {
-  fileprivate func member(of broker: Int) throws -> Member { try context.onlyMember(of: broker, in: inventory) }
-
   /// Runs a step of the node's own program.
   fileprivate func run(step: String, on broker: Int) throws {
     let result: ProcessResult = try context.nodes.run(

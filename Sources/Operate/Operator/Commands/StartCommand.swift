@@ -20,20 +20,20 @@ struct StartCommand: ChangingCommand {
     }
     if !alarms.isEmpty { draft.plan.add("Enable the actions of these alarms: \(alarms.joined(by: " ")).") }
     draft.plan.allow(.untag, on: tagged, "Remove the tag \(Instance.stoppedTag.key) from \(tagged.joined(by: " ")).")
-    var dns: DNSChanges? = try DNSChanges(of: context.cluster.nodes, planningIn: draft)
+    draft.dns = try DNSChanges(of: context.cluster.nodes, planningIn: draft)
 
     return { execution in
       try start(stopped, in: execution)
       for group in groups { try context.aws.resume(group: group) }
       try context.aws.enableActions(ofAlarms: alarms)
-      if !tagged.isEmpty { try context.aws.removeTag(Instance.stoppedTag.key, from: tagged, under: execution.plan) }
+      if !tagged.isEmpty { try context.aws.removeTags(Instance.stoppedTag.key, from: tagged, under: execution.plan) }
       let missing: [Int] = execution.inventory.brokersWithoutInstance
       guard missing.isEmpty else {
         throw Failure("broker \(missing.joined(by: ", ")) has no instance. Run \(context.script) launch.")
       }
-      try HealthWait(in: execution).run { try dns?.apply(in: execution) }
+      try HealthWait(in: execution).run()
       try execution.verify {
-        try problemWithSupervision(in: execution) ?? problemWithBrokers(in: execution.inventory)
+        try problemWithSupervision(in: execution) ?? execution.inventory.problemWithBrokers
       }
       try context.checkIsUnambiguous(execution.inventory)
       context.console.print("All brokers are up.")
@@ -72,21 +72,5 @@ struct StartCommand: ChangingCommand {
     }
     let suspended: [String] = try execution.context.suspendedGroups(in: execution.inventory)
     return suspended.isEmpty ? nil : "these Auto Scaling groups are still suspended: \(suspended.joined(by: " "))"
-  }
-
-  private func problemWithBrokers(in inventory: Inventory) -> String? {
-    for broker in inventory.cluster.brokers {
-      let members: [Member] = inventory.members(of: broker)
-      guard members.count == 1, members[0].isRunning else {
-        let found: [String] = members.map { "\($0.id) (\($0.instance.state.rawValue))" }
-        return
-          "broker \(broker) should have one running instance, but has \(found.isEmpty ? "none" : found.joined(by: " "))"
-      }
-      if members[0].disk == nil && !inventory.dataVolumes(of: broker).contains(where: { $0.instance == members[0].id })
-      {
-        return "\(members[0].id) of broker \(broker) has no data volume attached"
-      }
-    }
-    return nil
   }
 }

@@ -14,12 +14,14 @@ struct UploadBundleCommand: Command {
       return 0
     }
     try ClusterLock.hold(in: context) {
-      var plan: Plan = Plan()
-      try bundle.addUpload(to: &plan)
       let records: Records = Records(inventory: try context.inventory(), history: context.history)
-      guard let execution: Execution = try Execution(approving: plan, for: records, in: context, isLaunch: false) else {
-        return
-      }
+      let network: ClusterNetwork = try ClusterNetwork(of: records, in: context)
+      let draft: Draft = Draft(
+        in: Situation(context: context, network: network, classification: .unexamined, records: records),
+        needs: Needs(recordsLaunch: false)
+      )
+      try bundle.addUpload(to: &draft.plan)
+      guard let execution: Execution = try draft.approve() else { return }
       let parts: [String] = try bundle.upload()
       try execution.verify { try bundle.problem(withParts: parts) }
       context.console.print("Uploaded bundle.sh to \(bundle.path).")

@@ -49,13 +49,18 @@ extension Context {
   /// Throws if a broker has two data volumes or instances.
   ///
   /// AWS Backup can copy a volume with its tags.
-  func checkIsUnambiguous(_ inventory: Inventory) throws(Failure) {
-    for (broker, _) in inventory.dataVolumes where inventory.dataVolumes(of: broker).count > 1 {
+  func checkIsUnambiguous(_ inventory: Inventory, ignoring ignored: [ID<EBSVolume>] = []) throws(Failure) {
+    try checkVolumesAreUnambiguous(inventory, ignoring: ignored)
+    for broker in inventory.members.compactMap(\.broker) { _ = try onlyMember(of: broker, in: inventory) }
+  }
+
+  func checkVolumesAreUnambiguous(_ inventory: Inventory, ignoring ignored: [ID<EBSVolume>]) throws(Failure) {
+    for (broker, _) in inventory.dataVolumes
+    where inventory.dataVolumes(of: broker).count(where: { !ignored.contains($0.id) }) > 1 {
       throw Failure(
         "broker \(broker) has more than one data volume: \(inventory.dataVolumes(of: broker).map(\.id).joined(by: " ")). Remove the tag \(Tag.brokerKey) from the wrong ones."
       )
     }
-    for broker in inventory.members.compactMap(\.broker) { _ = try onlyMember(of: broker, in: inventory) }
   }
 
   /// The first running instance, of one broker or of any.

@@ -12,13 +12,27 @@ struct Member: Sendable {
 
   var id: ID<Instance> { instance.id }
   var isRunning: Bool { instance.state == .running }
+  var group: String? { instance.autoScalingGroup }
+  /// For a message.
+  var brokerName: String { broker?.description ?? "None" }
 }
 
 /// The cluster's instances and volumes at one moment.
 struct Inventory: Sendable {
   typealias DataVolume = (broker: Int, volume: EBSVolume)
 
+  /// What a command knows that the tags don't show yet, or any more.
+  struct View: Sendable {
+    /// Whether the resources without a cluster id are the cluster's too.
+    var includesUnmarked: Bool = false
+    /// The instances that have lost the data volume that said which broker they are.
+    var formerBrokers: [ID<Instance>: Int] = [:]
+    /// The restored volumes that count as data volumes even before they have their broker's tag.
+    var orderedVolumes: [ID<EBSVolume>] = []
+  }
+
   let cluster: ClusterDescription
+  let view: View
   /// Sorted by broker; those without one come first.
   let members: [Member]
   /// The instances that are shutting down, which aren't members.
@@ -32,34 +46,43 @@ struct Inventory: Sendable {
   let restoreVolumes: [(tag: RestoreTag, volume: EBSVolume)]
   /// The cluster's volumes that are neither, such as a data volume that has failed or lost its broker's tag.
   let otherVolumes: [EBSVolume]
-  /// The ids of all that was listed.
-  private let listed: Set<String>
+  /// The volumes of another cluster of the same name.
+  let foreignVolumes: [EBSVolume]
+  /// The data volumes that only `View.orderedVolumes` makes such.
+  let withheld: [DataVolume]
+  private let listed: (instances: [Instance], volumes: [EBSVolume])
 
   /// Sorts what EC2 lists under the cluster's name.
-  init(of cluster: ClusterDescription, instances: [Instance], volumes: [EBSVolume]) {
-    self.cluster = cluster
-    // Root volumes have the instances' tags too.
-    let ownVolumes: [EBSVolume] = volumes.filter {
-      cluster.hasSameID(as: $0) && $0.state != .deleting && !$0.isDeletedOnTermination
+  init(of cluster: ClusterDescription, instances: [Instance], volumes: [EBSVolume], view: View = View()) {
+    (self.cluster, self.view, listed) = (cluster, view, (instances, volumes))
+    func isOwn(_ resource: some Tagged) -> Bool {
+      cluster.hasSameID(as: resource) || view.includesUnmarked && resource.clusterID == nil
     }
-    let dataVolumes: [DataVolume] = ownVolumes.filter { $0.state != .error }
-      .compactMap { volume in volume.taggedBroker.map { ($0, volume) } }
-      .sorted { ($0.broker, $0.volume.id) < ($1.broker, $1.volume.id) }
+    // Root volumes have the instances' tags too.
+    let lasting: [EBSVolume] = volumes.filter { $0.state != .deleting && !$0.isDeletedOnTermination }
+    let (ownVolumes, usable): ([EBSVolume], [EBSVolume]) = (
+      lasting.filter(isOwn), lasting.filter { isOwn($0) && $0.state != .error }
+    )
+    foreignVolumes = lasting.filter { !isOwn($0) }
+    withheld = usable.filter { $0.taggedBroker == nil && view.orderedVolumes.contains($0.id) }
+      .compactMap { volume in RestoreTag(of: volume).map { ($0.broker, volume) } }
+    let tagged: [DataVolume] = usable.compactMap { volume in volume.taggedBroker.map { ($0, volume) } }
+    let dataVolumes: [DataVolume] = (tagged + withheld).sorted { ($0.broker, $0.volume.id) < ($1.broker, $1.volume.id) }
     self.dataVolumes = dataVolumes
     restoreVolumes = ownVolumes.compactMap { volume in RestoreTag(of: volume).map { ($0, volume) } }
       .sorted { ($0.tag.broker, $0.volume.id) < ($1.tag.broker, $1.volume.id) }
     otherVolumes = ownVolumes.filter { volume in
       RestoreTag(of: volume) == nil && !dataVolumes.contains { $0.volume.id == volume.id }
     }
-    listed = Set(instances.map(\.id.description) + volumes.map(\.id.description))
 
     let remaining: [Instance] = instances.filter { $0.state != .shuttingDown }
-    terminating = instances.filter { $0.state == .shuttingDown && cluster.hasSameID(as: $0) }.map(\.id)
-    foreign = remaining.filter { !cluster.hasSameID(as: $0) }.map(\.id)
-    members = remaining.filter(cluster.hasSameID).map { instance in
+    terminating = instances.filter { $0.state == .shuttingDown && isOwn($0) }.map(\.id)
+    foreign = remaining.filter { !isOwn($0) }.map(\.id)
+    members = remaining.filter(isOwn).map { instance in
       Member(
         instance: instance,
-        broker: instance.taggedBroker ?? dataVolumes.first { $0.volume.instance == instance.id }?.broker,
+        broker: view.formerBrokers[instance.id] ?? instance.taggedBroker
+          ?? dataVolumes.first { $0.volume.instance == instance.id }?.broker,
         disk: instance.volume(at: cluster.dataVolume.device)
       )
     }
@@ -77,25 +100,53 @@ struct Inventory: Sendable {
     return Inventory(of: cluster, instances: instances, volumes: try volumes.value())
   }
 
+  /// The same listing, sorted in another way.
+  func seen(in view: View) -> Inventory {
+    Inventory(of: cluster, instances: listed.instances, volumes: listed.volumes, view: view)
+  }
+
+  private var listedIDs: Set<String> {
+    Set(listed.instances.map(\.id.description) + listed.volumes.map(\.id.description))
+  }
+
   /// Lists again.
   ///
   /// An answer can omit a resource that exists (EC2 API reference, "Eventual consistency"), so two in a row must.
-  func reloaded(in context: Context) throws -> Inventory {
-    let next: Inventory = try context.inventory()
-    if next.listed.isSuperset(of: listed) { return next }
+  func reloaded(in context: Context, changing change: (inout View) -> Void = { _ in }) throws -> Inventory {
+    var view: View = view
+    change(&view)
+    let next: Inventory = try context.inventory().seen(in: view)
+    if next.listedIDs.isSuperset(of: listedIDs) { return next }
     try context.effects.pause(seconds: 4)
     return try next.reloaded(in: context)
   }
 
   func members(of broker: Int?) -> [Member] { members.filter { $0.broker == broker } }
 
+  func members(ofAny brokers: [Int]) -> [Member] { members.filter { $0.broker.map(brokers.contains) == true } }
+  func members(among ids: [ID<Instance>]) -> [Member] { members.filter { ids.contains($0.id) } }
+  func runningMember(of broker: Int) -> Member? { running.first { $0.broker == broker } }
+  /// The running instances that have a broker.
+  var runningBrokers: [Member] { running.filter { $0.broker != nil } }
+  /// The instances of the brokers that the profile no longer has.
+  var removedMembers: [Member] { members.filter { $0.broker.map(cluster.brokers.contains) == false } }
+
+  var dataVolumeIDs: [ID<EBSVolume>] { dataVolumes.map(\.volume.id) }
+  /// The volumes of a restore that no broker has.
+  var setAside: [(tag: RestoreTag, volume: EBSVolume)] {
+    restoreVolumes.filter { !dataVolumeIDs.contains($0.volume.id) }
+  }
+
+  /// Whether the instance is the cluster's, even if it is shutting down.
+  func has(_ instance: ID<Instance>) -> Bool {
+    terminating.contains(instance) || members.contains { $0.id == instance }
+  }
+
   func dataVolumes(of broker: Int) -> [EBSVolume] { dataVolumes.filter { $0.broker == broker }.map(\.volume) }
 
   /// The data volumes, and those of a restore.
-  var volumeIDs: [ID<EBSVolume>] {
-    let ids: [ID<EBSVolume>] = dataVolumes.map(\.volume.id)
-    return ids + restoreVolumes.map(\.volume.id).filter { !ids.contains($0) }
-  }
+  var allVolumes: [DataVolume] { dataVolumes + setAside.map { ($0.tag.broker, $0.volume) } }
+  var volumeIDs: [ID<EBSVolume>] { allVolumes.map(\.volume.id) }
 
   var hasVolumesOrInstances: Bool { !dataVolumes.isEmpty || !members.isEmpty }
   /// The Auto Scaling groups of the instances.
@@ -127,5 +178,23 @@ struct Inventory: Sendable {
       tag.role == .old && members.contains { $0.id == volume.instance }
     }
     return restored.first { holdsOldVolume || dataVolumes(of: $0.tag.broker).isEmpty }?.tag.time
+  }
+}
+
+extension Inventory {
+  /// Nil if each broker has one running instance, with its data volume.
+  var problemWithBrokers: String? {
+    for broker in cluster.brokers {
+      let members: [Member] = members(of: broker)
+      guard members.count == 1, members[0].isRunning else {
+        let found: [String] = members.map { "\($0.id) (\($0.instance.state.rawValue))" }
+        return
+          "broker \(broker) should have one running instance, but has \(found.isEmpty ? "none" : found.joined(by: " "))"
+      }
+      if members[0].disk == nil && !dataVolumes(of: broker).contains(where: { $0.instance == members[0].id }) {
+        return "\(members[0].id) of broker \(broker) has no data volume attached"
+      }
+    }
+    return nil
   }
 }

@@ -1,6 +1,7 @@
 import AWS
 import Catalog
 import Operations
+import State
 import Text
 
 /// The tags that this program gives its resources.
@@ -16,11 +17,12 @@ extension Tagged {
 
 extension Snapshot {
   static let finalKey: String = "kafka-final"
+  static let stageKey: String = "kafka-stage"
 
   /// The name of its backup, if a command has taken it.
   var finalTime: String? { tags?[Self.finalKey] }
   /// `before/NAME` or `after/NAME`, if `roll` took it around a stage.
-  var stage: String? { tags?["kafka-stage"] }
+  var stage: String? { tags?[Self.stageKey] }
 }
 
 extension Instance {
@@ -37,15 +39,27 @@ struct RestoreTag: Sendable {
     case new, old
   }
 
+  static let key: String = "kafka-restore"
+
   let role: Role?
   let broker: Int
   /// The time of its data.
   let time: String
+  /// When the snapshot started from which the volume was created, and which may expire before the restore is finished.
+  let started: String?
+
+  init(_ role: Role, broker: Int, time: String, started: String?) {
+    (self.role, self.broker, self.time, self.started) = (role, broker, time, started)
+  }
 
   init?(of volume: EBSVolume) {
-    let parts: [Substring] = volume.tags?["kafka-restore"]?.bytewise.split(separator: "/") ?? []
+    let parts: [String] = volume.tags?[Self.key]?.bytewise.split(separator: "/").map(String.init) ?? []
     guard parts.count >= 3, let broker: Int = Int(parts[1]) else { return nil }
-    (role, self.broker, time) = (Role(rawValue: String(parts[0])), broker, String(parts[2]))
+    (role, self.broker, time, started) = (Role(rawValue: parts[0]), broker, parts[2], parts.dropFirst(3).first)
+  }
+
+  var tag: (key: String, value: String) {
+    (Self.key, [role?.rawValue, "\(broker)", time, started].compactMap(\.self).joined(separator: "/"))
   }
 }
 
@@ -58,6 +72,13 @@ extension ClusterDescription {
   /// The first node of each launch template.
   var templateNodes: [Node] { nodes.uniqued(by: \.directory) }
 
+  func nodes(of brokers: [Int]) -> [Node] { nodes.filter { brokers.contains($0.broker) } }
+
+  /// Whether a node's file with this hash counts as up to date.
+  func accepts(_ hash: String, for kind: AcceptedHashes.Kind, of broker: Int) -> Bool {
+    " \(fileHashes ?? "") ".bytewise.contains(" \(broker):\(kind.rawValue):\(hash) ")
+  }
+
   /// Whether the directory has held such files before.
   func hadFiles(hashed hash: String) -> Bool { " \(earlierHashes) ".bytewise.contains(" \(hash) ") }
 
@@ -68,4 +89,12 @@ extension ClusterDescription {
 
   /// A resource with the cluster's name may be that of a namesake.
   func hasSameID(as resource: some Tagged) -> Bool { resource.clusterID == id }
+}
+
+extension [Snapshot] {
+  /// The newest one, unless that is a final snapshot outside a stage, with which the data was deleted on purpose.
+  var newestBackup: ID<Snapshot>? {
+    let newest: Snapshot? = self.max { ($0.startTime, $0.snapshotID) < ($1.startTime, $1.snapshotID) }
+    return newest?.finalTime == nil || newest?.stage != nil ? newest?.snapshotID : nil
+  }
 }

@@ -59,7 +59,7 @@ struct UserData: Sendable {
   }
 
   /// The lines as they would be if no file were encoded.
-  private var lines: [String] {
+  var lines: [String] {
     text.bytewise.split(separator: "\n").flatMap { Lineage.plainText(of: $0).lines }
   }
 
@@ -93,25 +93,43 @@ struct UserData: Sendable {
 
   /// Nil if the file is in the bundle.
   func composeFile(of broker: Int) -> ComposeFile? {
-    let starts: [String] = ["docker-compose.yml", "broker-\(broker).yml"].map { "- path: /etc/kafka-node/\($0)" }
-    let entry: [String] = lines.drop { !starts.contains($0) }.dropFirst().prefix { $0.bytewise.hasPrefix(" ") }.map(
-      \.self
-    )
+    file(named: "docker-compose.yml", "broker-\(broker).yml").map(ComposeFile.init)
+  }
+
+  /// The first of these files of /etc/kafka-node; nil if it is missing or in the bundle.
+  func file(named names: String...) -> String? {
+    let starts: [String] = names.map { "- path: /etc/kafka-node/\($0)" }
+    let entry: ArraySlice<String> = lines.drop { !starts.contains($0) }.dropFirst().prefix {
+      $0.bytewise.hasPrefix(" ")
+    }
     let content: [Substring] = entry.compactMap { $0.removingPrefix("    ") }
-    return content.isEmpty ? nil : ComposeFile(content.joined(separator: "\n"))
+    return content.isEmpty ? nil : content.joined(separator: "\n")
+  }
+
+  /// The name of the bundle that it downloads.
+  var bundle: String? {
+    lines.lazy.compactMap { $0.withoutLeadingSpace.removingPrefix("BUNDLE='") }.first.map { String($0.dropLast()) }
+  }
+
+  /// The files that the launch hash leaves out, because a restart can update them.
+  ///
+  /// They may be in the bundle.
+  var updatableFiles: [String] { entries.filter(Pattern(Self.updatable).matches) + (bundle.map { [$0] } ?? []) }
+
+  private static let updatable: String = "^- path: [^\n]*(docker-compose[.]yml|broker-[0-9]+[.]yml|acls)\n"
+
+  /// Its top-level keys and the items of its lists, each with its lines, and without the top-level comments.
+  var entries: [String] {
+    lines.reduce(into: []) { entries, line in
+      if line.bytewise.hasPrefix("#") { return }
+      if entries.isEmpty || !line.bytewise.hasPrefix(" ") { entries.append("") }
+      entries[entries.count - 1] += "\(line)\n"
+    }
   }
 }
 
 extension Context {
-  /// Any AMI matches the latest one of an operating system.
-  func runsRenderedFiles(_ member: Member, as node: ClusterDescription.Node) throws -> Bool {
-    let rendered: TemplateData = try files.launchTemplate(of: node)
-    return try member.instance.type == rendered.instanceType
-      && (rendered.image?.bytewise.hasPrefix("ami-") != true || rendered.image == member.instance.imageID.description)
-      && userData(of: member.id).isCurrent(for: node.broker, of: cluster, onType: member.instance.type)
-  }
-
   func userData(of instance: ID<Instance>) throws -> UserData {
-    UserData(base64: try aws.encodedUserData(of: instance))
+    try knownUserData.value(for: instance) { UserData(base64: try aws.encodedUserData(of: instance)) }
   }
 }

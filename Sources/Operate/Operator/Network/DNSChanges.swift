@@ -12,10 +12,17 @@ struct DNSChanges {
   private var cluster: ClusterDescription { planned.cluster }
 
   /// Plans each DNS record of these nodes that is missing or outdated; nil if the nodes write them.
-  init?(of nodes: [ClusterDescription.Node], planningIn draft: Draft) throws {
+  ///
+  /// The `replaced` brokers get new instances. With `createsZone`, the plan creates a missing hosted zone.
+  init?(
+    of nodes: [ClusterDescription.Node],
+    replacing replaced: [Int] = [],
+    createsZone: Bool = false,
+    planningIn draft: Draft
+  ) throws {
     guard draft.cluster.dns.isWrittenByOperator, !nodes.isEmpty else { return nil }
     (planned, zone) = (draft.situation, try draft.network.zoneID())
-    guard let zone else {
+    guard zone != nil || createsZone else {
       let hosts: [String] = cluster.nodes.map(\.host)
       draft.plan.allow(
         .overwrite,
@@ -24,17 +31,18 @@ struct DNSChanges {
       )
       return
     }
-    let claims: HostNameClaims = try HostNameClaims(in: zone, of: planned)
+    let claims: HostNameClaims? = try zone.map { try HostNameClaims(in: $0, of: draft.situation) }
     for node in nodes {
-      let old: [String] = try claims.addresses(of: node.host)
-      let new: String? = draft.inventory.members(of: node.broker).first?.instance.privateAddress
+      let old: [String] = try claims?.addresses(of: node.host) ?? []
+      let new: String? =
+        replaced.contains(node.broker) ? nil : draft.inventory.members(of: node.broker).first?.instance.privateAddress
       if old == [new] { continue }
       draft.plan.allow(
         .overwrite,
         on: [node.host],
         "Set the DNS record \(node.host): \(old.isEmpty ? "none" : old.joined(by: " ")) → \(new ?? "the address of the new instance")."
       )
-      try claims.planTakeover(of: node, from: old, in: draft)
+      try claims?.planTakeover(of: node, from: old, in: draft)
     }
   }
 
@@ -48,9 +56,7 @@ struct DNSChanges {
     if wanted.isEmpty || wanted.map(\.address) == published { return }
     zone = try zone ?? planned.network.zoneID() ?? createZoneIfWanted(in: execution)
     if let zone {
-      var current: Situation = planned
-      current.records = execution.records
-      let claims: HostNameClaims = try HostNameClaims(in: zone, of: current)
+      let claims: HostNameClaims = try HostNameClaims(in: zone, of: execution.situation)
       for (host, address) in wanted where try claims.addresses(of: host) != [address] {
         try context.aws.overwriteRecord(of: host, in: zone, with: address, under: execution.plan)
       }

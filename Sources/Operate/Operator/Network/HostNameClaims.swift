@@ -58,19 +58,37 @@ struct HostNameClaims {
 
   /// For a host name with the placeholder address, with which all clusters reserve their names.
   private func isReservedByOther(_ host: String) throws -> Bool {
-    let known: Records = situation.records
-    guard !situation.classification.mayHaveRun, !known.hasRecorded(.placeholder, host, inZone: zone),
-      let details: HostedZone = try situation.network.details(ofZone: zone), !known.isOwn(details)
+    guard !situation.classification.mayHaveRun, !situation.records.hasRecorded(.placeholder, host, inZone: zone),
+      let details: HostedZone = try situation.network.details(ofZone: zone)
     else { return false }
-    return known.isHistoryComplete || known.neighbor(owning: details) != nil
+    return !isOwn(placeholder: host, in: details)
+  }
+
+  private func isOwn(placeholder host: String, in zone: HostedZone) -> Bool {
+    let known: Records = situation.records
+    return known.hasRecorded(.placeholder, host, inZone: zone.id) || known.isOwn(zone)
+      || !known.isHistoryComplete && known.neighbor(owning: zone) == nil
+  }
+
+  /// Whether no other cluster can have written this A record.
+  func isOwn(_ record: DNSRecord, in zone: HostedZone) throws -> Bool {
+    guard record.values.count == 1, record.ttl != nil else { return false }
+    if record.isPlaceholder { return isOwn(placeholder: record.host, in: zone) }
+    if situation.inventory.hasAddress(record.values[0]) { return true }
+    // Another VPC can have the same addresses, as all default VPCs do.
+    return try zone.vpcs == [situation.network.dnsVPC()]
+      && context.aws.instances(withPrivateAddresses: record.values).allSatisfy {
+        [.shuttingDown, .terminated].contains($0.state)
+      } && isOwn(address: record.values[0])
   }
 
   /// Why the cluster can't use a host name with the placeholder address; nil if the name is its own, or may be.
   ///
-  /// With the user's own security groups, no tagged resource shows that another checkout of this cluster has reserved it.
-  func refusal(ofReserved host: String) throws -> String? {
+  /// With the user's own security groups, no tagged resource shows that another checkout of this cluster has reserved it. So a
+  /// plan that `canAsk` does.
+  func refusal(ofReserved host: String, canAsk: Bool = true) throws -> String? {
     guard try isReservedByOther(host) else { return nil }
-    if !cluster.network.securityGroups.isEmpty, !cluster.launch.tracksResources,
+    if canAsk, !cluster.network.securityGroups.isEmpty, !cluster.launch.tracksResources,
       try situation.network.details(ofZone: zone).flatMap(situation.records.neighbor) == nil
     {
       return nil

@@ -13,10 +13,14 @@ struct SubnetChoice: Sendable {
   init(in situation: Situation) { self.situation = situation }
 
   /// Each once, in the order of the nodes.
-  func subnets(of nodes: [ClusterDescription.Node]) throws -> [ID<Subnet>] { try nodes.map(subnet).uniqued(by: \.self) }
+  func subnets(of nodes: [ClusterDescription.Node]) throws -> [ID<Subnet>] {
+    try nodes.map { try subnet(of: $0) }.uniqued(by: \.self)
+  }
 
   /// The profile's subnet, the one with the node's address, the default one, or one of the kind that the listeners need.
-  func subnet(of node: ClusterDescription.Node) throws -> ID<Subnet> {
+  ///
+  /// `zone` takes the place of the profile's.
+  func subnet(of node: ClusterDescription.Node, in zone: String? = nil) throws -> ID<Subnet> {
     if let subnet: String = node.subnet { return ID(subnet) }
     let all: [Subnet] = try situation.network.subnets()
     if let address: String = try context.files.launchTemplate(of: node).fixedAddress,
@@ -24,7 +28,7 @@ struct SubnetChoice: Sendable {
     {
       return subnet.id
     }
-    let zone: String? = try node.zone ?? (cluster.nodes.count > 1 ? spreadZone(of: node) : nil)
+    let zone: String? = try zone ?? node.zone ?? (cluster.nodes.count > 1 ? spreadZone(of: node) : nil)
     guard let subnet: Subnet = best(of: all.filter { $0.zone == zone ?? $0.zone }).first else {
       throw Failure(
         "the VPC has no subnet\(zone.map { " in \($0)" } ?? ""). Change nodes.zones or network.subnets in the profile, and render again."

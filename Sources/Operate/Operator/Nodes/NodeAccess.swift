@@ -30,6 +30,9 @@ protocol NodeAccess: Sendable {
 
 /// The results of a command that has not run, or whose outcome is unknown.
 extension ProcessResult {
+  var isUnreachable: Bool { status == Self.unreachable("").status }
+  var isRefused: Bool { status == Self.refused("").status }
+
   /// ssh exits with this status too.
   static func unreachable(_ reason: String) -> Self { Self(status: 255, errors: Array("\(reason)\n".utf8)) }
 

@@ -107,19 +107,6 @@ final class NodeChannel: NodeAccess {
   }
 }
 
-/// A value that the first of several threads computes for all.
-final class Once<Value: Sendable>: Sendable {
-  private let stored: Mutex<Value?> = Mutex(nil)
-
-  func value(_ compute: () throws -> Value) rethrows -> Value {
-    try stored.withLock { stored in
-      let value: Value = try stored ?? compute()
-      stored = value
-      return value
-    }
-  }
-}
-
 extension String {
   /// The text as one shell word, without `{{`, with which Systems Manager's references to parameters begin.
   var quotedForNode: String { shellQuoted.bytewise.replacing("{{", with: "{''{''") }

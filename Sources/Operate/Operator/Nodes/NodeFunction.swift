@@ -45,7 +45,24 @@ struct NodeFunction: Sendable, Equatable {
 
 /// The cluster's health. A check prints its problems, and nothing if there are none.
 extension NodeFunction {
-  static let checkCluster: Self = Self(words: ["check_cluster", "", ""])
+  static func checkCluster(without node: ClusterDescription.Node?) -> Self {
+    Self(words: ["check_cluster", node?.broker.description ?? "", node?.host ?? ""])
+  }
+
+  /// Whether the cluster can lose these brokers' data; `voter` is the one among them that is in the quorum.
+  static func checkRedundancy(of brokers: [Int], voter: ClusterDescription.Node?) -> Self {
+    Self(words: ["check_without_brokers", brokers.joined(by: " "), voter?.broker.description ?? "", voter?.host ?? ""])
+  }
+
+  /// Like `electLeaders`, as a check.
+  static func tryElection(without broker: Int) -> Self { Self(words: ["try_election", "\(broker)"]) }
+
+  /// With TLS, only its own node can tell whether a ZooKeeper server has joined.
+  static let checkOwnVoter: Self = Self(words: ["check_own_voter"])
+  /// Prints the brokers that the node sees, even if its own is down.
+  static let printBrokers: Self = Self(words: ["print_brokers"], seconds: 60)
+  /// Prints `BROKER STATE PARTITION` for each partition that is `offline` or `read-only` while that broker is down.
+  static let listFewReplicas: Self = Self(words: ["list_few_replicas"])
 
   static func checkVoters(_ voters: [Int]) -> Self { Self(words: ["check_voters"] + voters.map(String.init)) }
 
@@ -64,6 +81,7 @@ extension NodeFunction {
 /// The broker's container.
 extension NodeFunction {
   static let printRunningComposeFile: Self = Self(words: ["print_running_compose_file"], seconds: 30)
+  static let printComposeFile: Self = Self(words: ["cat", "/etc/kafka-node/docker-compose.yml"], seconds: 30)
   static let isBrokerStopped: Self = Self(words: ["is_broker_stopped"], seconds: 30)
   static let stopBroker: Self = Self(words: ["stop_broker"], seconds: 420, yieldsToPatience: false)
   static let startBroker: Self = Self(words: ["start_broker"])
@@ -86,8 +104,8 @@ extension NodeFunction {
 
   static let printPendingReplication: Self = Self(words: ["print_pending_replication"])
 
-  static func continueReplication(to factors: [(topic: String, factor: String)]) -> Self {
-    Self(words: ["continue_replication"] + factors.map { "\($0):\($1)" })
+  static func continueReplication(to factors: [String]) -> Self {
+    Self(words: ["continue_replication"] + factors)
   }
 
   static let listTopics: Self = Self(words: ["list_topics"], input: "")

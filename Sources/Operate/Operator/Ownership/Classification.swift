@@ -72,6 +72,11 @@ struct Classification: Sendable {
     facts = ownership == .disputed ? [] : try records.facts(for: state, ownership, given: evidence)
   }
 
+  /// For a command that doesn't depend on the answers.
+  static let unexamined: Self = Self()
+
+  private init() { (state, ownership, facts) = (.doubtful, .unknown, []) }
+
   var mayHaveRun: Bool { state == .launched || state == .doubtful }
 }
 
@@ -101,16 +106,9 @@ extension Records {
     return try mayHaveLostData && evidence.hasWrittenDNSRecord(onlyInOwnZone: false)
   }
 
-  /// With a final snapshot outside a stage, the data was deleted on purpose.
-  ///
   /// A backup is no proof of a launch, because the policy also takes snapshots of volumes that are only prepared.
   private func hasBackup(_ evidence: some Evidence) throws -> Bool {
-    guard
-      let newest: Snapshot = try evidence.snapshots()?.max(by: {
-        ($0.startTime, $0.snapshotID) < ($1.startTime, $1.snapshotID)
-      })
-    else { return false }
-    return (newest.finalTime == nil || newest.stage != nil) && !hasRecorded(.remnant, newest.snapshotID)
+    try evidence.snapshots()?.newestBackup.map { !hasRecorded(.remnant, $0) } ?? false
   }
 
   fileprivate func ownership(in state: Classification.State, given evidence: some Evidence) throws

@@ -87,3 +87,16 @@ struct Records: Sendable {
       && !hasPreparedSecurityGroup
   }
 }
+
+extension Situated {
+  /// Throws if a resource with the cluster's name, and with these cluster ids in its tags, belongs to another cluster.
+  ///
+  /// Resources that predate `cluster_id` have none.
+  func checkOwner(of resource: String, withIDs ids: [String]) throws(Failure) {
+    if let id: String = cluster.id, ids.contains(id) { return }
+    if ids.isEmpty && (cluster.id == nil || inventory.hasVolumesOrInstances) { return }
+    throw Failure(
+      "\(resource) belongs to another cluster named \(cluster.name). Choose a different name, or delete that cluster from its own directory."
+    )
+  }
+}

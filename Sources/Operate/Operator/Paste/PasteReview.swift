@@ -44,11 +44,7 @@ struct PasteReview: Sendable {
   init(of situation: Situation, untagged: [UntaggedInstance], securityGroup: ID<SecurityGroup>?) throws {
     (self.situation, self.untagged, self.securityGroup) = (situation, untagged, securityGroup)
     subnets = SubnetChoice(in: situation)
-    hopLimit =
-      try situation.cluster.templateNodes.compactMap {
-        try situation.context.files.launchTemplate(of: $0).metadataOptions?.hopLimit
-      }
-      .max() ?? 1
+    hopLimit = try situation.context.files.hopLimit(of: situation.cluster)
   }
 
   /// What it has found until a request fails still counts.

@@ -9,9 +9,6 @@ import Text
 struct AlarmStackChanges {
   private enum Action { case create, update, wait }
 
-  /// CloudFormation reads a larger template only from S3; in bytes.
-  private static let maxTemplateSize: Int = 51_200
-
   private let context: Context
   private let name: String
   private let template: String
@@ -21,14 +18,18 @@ struct AlarmStackChanges {
   private var parameters: [String] = []
 
   private var cluster: ClusterDescription { context.cluster }
-  private var needsBucket: Bool { template.utf8.count > Self.maxTemplateSize }
+  private var needsBucket: Bool { template.utf8.count > StackRequest.maxTemplateSize }
+
+  /// Whether it creates or updates the stack for more than the backup alarm.
+  var hasWork: Bool { action != nil }
 
   /// Nil without alarms; `backupPolicy` is nil if the plan creates it.
-  init?(planningIn draft: Draft, backupPolicy: ID<LifecyclePolicy>?) throws {
+  ///
+  /// Unless the command ends with all instances, only the backup alarm is kept up to date, because every other would fire.
+  init?(planningIn draft: Draft, backupPolicy: ID<LifecyclePolicy>?, hasAllInstances: Bool) throws {
     guard let name: String = draft.cluster.resources.alarmStack else { return nil }
     (self.name, context, template) = (name, draft.context, try draft.context.files.text(at: AlarmStack.path))
-    // Before the instances exist, every alarm would fire.
-    let hasAllInstances: Bool = draft.inventory.brokersWithoutInstance.isEmpty
+
     guard hasAllInstances || cluster.resources.hasBackupAlarm else { return }
     let stack: Stack? = try context.aws.stack(named: name)
     if let stack, stack.wasCompleted, cluster.resources.hasBackupAlarm {
@@ -52,7 +53,7 @@ struct AlarmStackChanges {
       draft.plan.add(
         "Leave the stack \(name) as it is, because its status is \(stack.status). Its alarms may be out of date."
       )
-    } else if try context.aws.template(ofStack: name).map(hash) != hash(template) {
+    } else if try context.aws.template(ofStack: name)?.templateHash != template.templateHash {
       draft.plan.allow(
         .overwrite,
         on: [name],
@@ -60,10 +61,6 @@ struct AlarmStackChanges {
       )
       action = .update
     }
-  }
-
-  private func hash(_ template: String) -> String {
-    Lineage.hash(ofTemplate: Array(template.withoutFinalLineBreaks.utf8))
   }
 
   private mutating func planCreation(in draft: Draft) throws {
@@ -82,14 +79,32 @@ struct AlarmStackChanges {
       )
     }
     // If the alarms were added to the profile later, older instances send no metrics, which would fire them.
-    for node in cluster.nodes
-    where try !context.runsRenderedFiles(context.onlyMember(of: node.broker, in: draft.inventory), as: node) {
+    for node in cluster.nodes where context.command != .roll {
+      guard let member: Member = try draft.memberIfAny(of: node.broker),
+        try draft.difference(of: member, as: node) != nil
+      else { continue }
       return draft.plan.add(
         "Create no alarms yet, because broker \(node.broker) runs older files. \(context.script) roll updates it, and creates them."
       )
     }
     draft.plan.allow(.overwrite, on: [name], "Create the stack \(name), with the alarms of \(AlarmStack.path).")
+    if context.options.contains(.noWait) {
+      draft.plan.add("With --no-wait, the alarms can fire until the brokers are up.")
+    }
     action = .create
+  }
+
+  static func planRemoval(in draft: Draft) throws -> Work {
+    guard let name: String = draft.cluster.resources.alarmStack, try draft.aws.stack(named: name) != nil else {
+      return { _ in }
+    }
+    draft.plan.allow(.delete, on: [name], "Delete the stack \(name), with the alarms.")
+    return { execution in
+      let command: String = "aws cloudformation delete-stack --region \(execution.context.region) --stack-name \(name)"
+      try execution.context.orLeaveToAdministrator(command) {
+        try execution.aws.deleteStack(named: name, under: execution.plan)
+      }
+    }
   }
 
   /// What an administrator can run instead.
@@ -143,9 +158,7 @@ struct AlarmStackChanges {
   }
 
   private func deploy(in execution: Execution) throws {
-    // A `render` may have replaced the file in the output directory.
-    let path: String = "\(context.scratch)/\(AlarmStack.path)"
-    try replaceFile(at: path, with: Array(template.utf8), isPrivate: true)
+    let path: String = try context.save(template, as: AlarmStack.path)
     try context.aws.deploy(stack: name, fromFile: path, parameters: parameters, under: execution.plan)
   }
 

@@ -12,11 +12,7 @@ struct BackupPolicyChanges {
   /// The cluster's own role, if it has a permissions boundary.
   private var ownRole: ClusterRole?
   private var createsOwnRole: Bool = false
-  /// The backup policies of a profile that no longer has backups.
-  private var obsolete: [ID<LifecyclePolicy>] = []
-  /// Of the role; with `deletesRole`, all that it has.
-  private var policiesToDelete: [String] = []
-  private var deletesRole: Bool = false
+  private var removal: Work?
   /// Nil if the plan has found none.
   ///
   /// AWS may omit a new policy from a later listing.
@@ -25,17 +21,15 @@ struct BackupPolicyChanges {
   private var resources: ClusterDescription.Resources { context.cluster.resources }
   /// Data Lifecycle Manager may be denied or unavailable, which must not hold up the brokers.
   private var aws: AWSClient { context.aws.attempting(times: 2) }
-  private var keyPolicyName: String { "\(context.cluster.launch.stack)-\(context.region)" }
+  private var keyPolicyName: String { context.backupKeyPolicyName }
 
-  init(planningIn draft: Draft) throws {
-    context = draft.context
+  /// `known` is the policy that this command has found or created.
+  init(planningIn draft: Draft, known: ID<LifecyclePolicy>? = nil) throws {
+    (context, id) = (draft.context, known)
     if let backups: ClusterDescription.Resources.Backups = resources.backups {
       try plan(backups, in: draft)
-    } else if draft.inventory.dataVolumes.contains(where: { $0.volume.backupTag != nil })
-      || !draft.records.recorded(.backups).isEmpty
-    {
-      // A cluster that has had no backups needs no permission for this service.
-      try planRemoval(in: draft)
+    } else {
+      removal = try Self.planRemoval(in: draft)
     }
   }
 
@@ -66,11 +60,7 @@ struct BackupPolicyChanges {
           "Set the backup policy \(policy.policyID) to the profile's schedule\(changes)."
         )
       }
-      if days ?? .max > backups.days {
-        let old: String = days?.description ?? "following the policy's edited rules"
-        draft.addRisk("DELETE backups after \(backups.days) days instead of \(old).")
-        draft.plan.ask("Delete the records, offsets or backups that the plan lists?")
-      }
+      Risks(draft: draft).planBackups(keptFor: days)
       try Neighbors(in: context).addDependentBackups("Its backups follow the same schedule.", to: &draft.plan)
     } else {
       draft.plan.add(
@@ -89,33 +79,42 @@ struct BackupPolicyChanges {
     }
   }
 
-  private mutating func planRemoval(in draft: Draft) throws {
-    switch try Lookup({ try context.backupPolicies(of: context.cluster.name) }) {
-    case .known(let found): obsolete = found.map(\.policyID)
-    case .unknown(let error):
+  /// Plans to delete the backup policy, and what only it needs.
+  static func planRemoval(in draft: Draft) throws -> Work {
+    let (context, resources): (Context, ClusterDescription.Resources) = (draft.context, draft.cluster.resources)
+    // A cluster that has had no backups needs no permission for this service.
+    guard
+      resources.backups != nil || draft.inventory.dataVolumes.contains(where: { $0.volume.backupTag != nil })
+        || !draft.records.recorded(.backups).isEmpty
+    else { return { _ in } }
+    let lookup: Lookup<[LifecyclePolicy]> = try Lookup { try context.backupPolicies(of: context.cluster.name) }
+    if case .unknown(let error) = lookup {
       context.console.log(error.message)
       draft.plan.add("A backup policy may remain, because the policies could not be listed.")
     }
-    for id in obsolete {
+    let policies: [ID<LifecyclePolicy>] = lookup.value?.map(\.policyID) ?? []
+    for id in policies {
       draft.plan.allow(
         .delete,
         on: [id],
         "Delete the backup policy \(id). Existing snapshots are kept, and no longer expire."
       )
     }
+    let keyPolicy: String = context.backupKeyPolicyName
+    var removeRole: Work?
     if resources.permissionsBoundary != nil {
       let role: ClusterRole = try ClusterRole(named: resources.backupRole, in: context)
-      guard try role.owner() == .thisCluster,
-        let policies: [String] = try role.planDeletion(withPolicy: keyPolicyName, in: &draft.plan)
-      else { return }
-      (policiesToDelete, deletesRole) = (policies, true)
+      if try role.owner() == .thisCluster {
+        removeRole = try role.planDeletion(withPolicy: keyPolicy, hasInstanceProfile: false, in: &draft.plan)
+      }
     } else if resources.backupKeyPolicy != nil {
-      draft.plan.allow(
-        .delete,
-        on: [keyPolicyName],
-        "Delete the policy \(keyPolicyName) of the role \(resources.backupRole)."
-      )
-      policiesToDelete = [keyPolicyName]
+      draft.plan.allow(.delete, on: [keyPolicy], "Delete the policy \(keyPolicy) of the role \(resources.backupRole).")
+      removeRole = { try context.aws.deletePolicy(named: keyPolicy, ofRole: resources.backupRole, under: $0.plan) }
+    }
+    return { execution in
+      for id in policies { try context.aws.attempting(times: 2).delete(id, under: execution.plan) }
+      if !policies.isEmpty { try execution.forget(execution.records.fact(.backups, "")) }
+      try removeRole?(execution)
     }
   }
 
@@ -124,7 +123,7 @@ struct BackupPolicyChanges {
   /// A failure should end the command only when all else is done, so it is a result too.
   func apply(in execution: Execution) throws -> Result<ID<LifecyclePolicy>?, Failure> {
     guard let backups: ClusterDescription.Resources.Backups = resources.backups else {
-      if case .unknown(let error) = try Lookup({ try remove(in: execution) }) {
+      if case .unknown(let error) = try Lookup({ try removal?(execution) }) {
         context.console.log("\(error.message)\nWarning: could not delete the backup policy. The error is shown above.")
       }
       return .success(nil)
@@ -135,7 +134,7 @@ struct BackupPolicyChanges {
     } catch  where error is AWSError || error is Failure || error is ApprovedPlan.Refusal {
       return .failure(
         Failure(
-          "the backup policy could not be set up, but all else is done. Fix this error, then run \(context.script) \(context.command.rawValue): "
+          "the backup policy could not be set up, but all else is done. Fix this error, then run \(context.deployingCommand): "
             + (Console.message(of: error).lines.first ?? "the AWS CLI failed")
         )
       )
@@ -175,15 +174,6 @@ struct BackupPolicyChanges {
     try aws.update(existing, details: backups.details, days: backups.days, role: role, under: plan)
     return existing
   }
-
-  private func remove(in execution: Execution) throws {
-    for id in obsolete { try aws.delete(id, under: execution.plan) }
-    if !obsolete.isEmpty { try execution.forget(execution.records.fact(.backups, "")) }
-    for policy in policiesToDelete {
-      try aws.deletePolicy(named: policy, ofRole: resources.backupRole, under: execution.plan)
-    }
-    if deletesRole { try aws.deleteRole(named: resources.backupRole, under: execution.plan) }
-  }
 }
 
 extension ClusterDescription {
@@ -192,6 +182,9 @@ extension ClusterDescription {
 }
 
 extension Context {
+  /// The inline policy that lets the backup role use the volumes' KMS key.
+  fileprivate var backupKeyPolicyName: String { "\(cluster.launch.stack)-\(region)" }
+
   /// That cluster's policies among those that select this cluster's volumes.
   ///
   /// The oldest ones have no tag.

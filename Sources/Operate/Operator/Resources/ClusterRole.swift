@@ -93,8 +93,10 @@ struct ClusterRole {
     }
   }
 
-  /// Returns the inline policies, which must go first (IAM API reference, DeleteRole); nil if the role is kept.
-  func planDeletion(withPolicy own: String, in plan: inout Plan) throws -> [String]? {
+  /// Plans to delete it with its inline policy `own`, and with those that somebody has added; nil if the role is kept.
+  ///
+  /// IAM deletes a role only without policies and instance profiles (its API reference, DeleteRole).
+  func planDeletion(withPolicy own: String, hasInstanceProfile: Bool, in plan: inout Plan) throws -> Work? {
     func listed(_ read: (String) throws -> [String]) throws -> [String] {
       try ignoring(AWSClient.missingEntity, "AccessDenied") { try read(name) } ?? []
     }
@@ -106,7 +108,7 @@ struct ClusterRole {
     plan.allow(
       .delete,
       on: [name, own],
-      "Delete the IAM role \(name) and its policy \(own). Detach its managed policies."
+      "Delete the IAM role \(name), its policy \(own) and any instance profile of that name. Detach its managed policies."
     )
     let others: [String] = try listed(context.aws.inlinePolicies).filter { $0 != own }
     for policy in others {
@@ -116,6 +118,15 @@ struct ClusterRole {
         "Delete the inline policy \(name)/\(policy), which somebody has added to that role."
       )
     }
-    return others + [own]
+    return { execution in
+      if hasInstanceProfile { try context.aws.deleteInstanceProfile(named: name, under: execution.plan) }
+      // The plan may have been unable to list the role's policies.
+      let command: String =
+        "aws iam delete-role --region \(context.region) --role-name \(name) (after removing its policies)"
+      try context.aws.detachPolicies(inline: others + [own], fromRole: name, under: execution.plan)
+      try context.orLeaveToAdministrator(command, on: "DeleteConflict") {
+        try context.aws.deleteRole(named: name, under: execution.plan)
+      }
+    }
   }
 }

@@ -9,19 +9,22 @@ struct DataVolumeChanges {
   private static let types: [String] = ["standard", "sc1", "st1", "gp2", "gp3", "io1", "io2"]
 
   private let context: Context
-  private let isLaunched: Bool
+  private let blank: [Int]
   private var modifications: [(broker: Int, volume: ID<EBSVolume>, settings: [VolumeSetting])] = []
   private let newBrokers: [Int]
 
   private var cluster: ClusterDescription { context.cluster }
   private var wanted: ClusterDescription.Resources.Volume { cluster.resources.dataVolume }
 
-  /// The `held` brokers get their volumes only through `create`.
-  init(planningIn draft: Draft, holding held: [Int]) {
-    (context, isLaunched) = (draft.context, draft.classification.state == .launched)
-    // A broker with an instance is not new, so a missing volume of its own means lost data.
-    let taken: [Int] = held + draft.inventory.presentBrokers
-    newBrokers = draft.cluster.dataVolume.isClaimed ? draft.cluster.brokers.filter { !taken.contains($0) } : []
+  /// The `held` brokers get their volumes only through `createBlankVolumes`.
+  ///
+  /// A broker with an instance is not new, so it gets a volume only if it is among the `blank` ones, whose loss the user has accepted.
+  init(planningIn draft: Draft, holding held: [Int], blank: [Int] = []) {
+    (context, self.blank) = (draft.context, blank)
+    let candidates: [Int] = draft.cluster.dataVolume.isClaimed ? draft.inventory.brokersWithoutVolume : []
+    newBrokers = candidates.filter {
+      !held.contains($0) && (blank.contains($0) || draft.inventory.members(of: $0).isEmpty)
+    }
     for broker in cluster.brokers {
       if let volume: EBSVolume = draft.inventory.dataVolumes(of: broker).first {
         planUpdate(of: volume, of: broker, in: draft)
@@ -30,12 +33,10 @@ struct DataVolumeChanges {
     for broker in newBrokers { draft.plan.add("Create a data volume of \(wanted.size) GiB for broker \(broker).") }
   }
 
-  private var settings: [VolumeSetting] {
-    [
-      .type(wanted.type), wanted.iops.map(VolumeSetting.iops), wanted.throughput.map(VolumeSetting.throughput),
-      .size(wanted.size),
-    ]
-    .compactMap(\.self)
+  /// A restore must never give a broker a blank volume.
+  init(planningIn draft: Draft, for request: DeploymentRequest) {
+    let held: [Int] = draft.context.command == .restore ? draft.cluster.brokers : request.held
+    self.init(planningIn: draft, holding: held, blank: request.blank)
   }
 
   /// Never makes a volume smaller or slower than it is.
@@ -45,7 +46,7 @@ struct DataVolumeChanges {
     let hasSlowerType: Bool = Self.types.prefix { $0 != wanted.type }.contains(volume.type)
     func isIncrease(from old: Int?, to new: Int) -> Bool { volume.type == wanted.type ? new > old ?? 0 : hasSlowerType }
     var changes: [(setting: VolumeSetting, old: String)] = []
-    for setting in settings {
+    for setting in wanted.settings() {
       let (actual, isNeeded): (String?, Bool) =
         switch setting {
         case .type: (volume.type, hasSlowerType)
@@ -56,7 +57,7 @@ struct DataVolumeChanges {
       if isNeeded {
         changes.append((setting, actual ?? "None"))
       } else if actual != setting.option.value {
-        context.console.log(
+        context.console.logOnce(
           "Broker \(broker): keeping the manual change to \(volume.id): \(setting.option.name) is \(actual ?? "None"), not the profile's \(setting.option.value)"
         )
       }
@@ -75,7 +76,7 @@ struct DataVolumeChanges {
         where ["ModificationRate", "IncorrectModificationState", "OPTIMIZING"].contains(where: error.has)
       {
         context.console.log(
-          "Broker \(broker): EBS cannot modify \(volume) again yet. Run \(context.script) \(context.command.rawValue) later. \(error.message)"
+          "Broker \(broker): EBS cannot modify \(volume) again yet. Run \(context.deployingCommand) later. \(error.message)"
         )
         continue
       }
@@ -87,43 +88,22 @@ struct DataVolumeChanges {
     }
     if newBrokers.isEmpty { return }
     try execution.reload()
-    try create(for: newBrokers.filter { execution.inventory.members(of: $0).isEmpty }, in: execution)
-  }
-
-  /// Gives a blank volume to each of these brokers that has none, unless its launch template does.
-  func create(for brokers: [Int], in execution: Execution) throws {
-    guard cluster.dataVolume.isClaimed else { return }
-    var created: [ID<EBSVolume>] = []
-    for node in cluster.nodes
-    where brokers.contains(node.broker) && execution.inventory.dataVolumes(of: node.broker).isEmpty {
-      guard let zone: String = node.zone else {
-        throw Failure("broker \(node.broker) has no zone. Set nodes.zones and render again.")
-      }
-      let volume: ID<EBSVolume> = try context.aws.createVolume(
-        in: zone,
-        settings: settings,
-        isEncrypted: wanted.isEncrypted,
-        key: wanted.key,
-        tags: cluster.tags(after: [
-          (Tag.nameKey, node.host), (Tag.brokerKey, "\(node.broker)"), (Tag.backupKey, cluster.dataVolume.backupTag),
-        ])
-      )
-      if !isLaunched { try execution.remember([execution.records.fact(.volume, volume)]) }
-      created.append(volume)
-    }
-    if created.isEmpty { return }
-    // Until EC2 lists them, another run would create more.
-    try context.wait {
-      try execution.reload()
-      return Set(created).isSubset(of: execution.inventory.dataVolumes.map(\.volume.id))
-        ? .done : .waiting("EC2 does not list these volumes as ready yet: \(created.joined(by: " "))")
-    }
+    try execution.createBlankVolumes(
+      for: newBrokers.filter { blank.contains($0) || execution.inventory.members(of: $0).isEmpty }
+    )
   }
 
   func problem(in inventory: Inventory) -> String? {
     if cluster.dataVolume.isClaimed && !inventory.brokersWithoutVolume.isEmpty {
       return "broker \(inventory.brokersWithoutVolume.joined(by: ", ")) has no data volume"
     }
+    return Self.problemWithSizes(in: inventory)
+  }
+
+  static func problemWithSizes(in inventory: Inventory) -> String? {
+    let (cluster, wanted): (ClusterDescription, ClusterDescription.Resources.Volume) = (
+      inventory.cluster, inventory.cluster.resources.dataVolume
+    )
     let small: [ID<EBSVolume>] = cluster.brokers.flatMap(inventory.dataVolumes).filter { $0.size < wanted.size }.map(
       \.id
     )

@@ -8,16 +8,36 @@ import Operations
 /// compares it.
 struct DataVolumeTags {
   private let context: Context
-  private let recordsRequirements: Bool
+  /// The brokers whose data the rendered files start on.
+  private let brokers: [Int]
+  /// The data volumes that still have the tag of a restore.
+  private var restored: [ID<EBSVolume>] = []
+
+  private let deploys: Bool
 
   private var wanted: ClusterDescription.DataVolume { context.cluster.dataVolume }
 
-  init(planningIn draft: Draft) throws {
-    context = draft.context
-    // Until a stage has started, the data stays with the previous files.
-    recordsRequirements =
-      draft.classification.state == .launched
-      && (draft.records.hasReached(.started) || !draft.inventory.hasVolumesOrInstances)
+  /// The `replaced` brokers get new instances.
+  ///
+  /// Unless the plan `deploys` the files, it stops no backups.
+  init(planningIn draft: Draft, replacing replaced: [Int] = [], deploys: Bool = true) throws {
+    (context, self.deploys) = (draft.context, deploys)
+    // Until `roll` starts a stage, only a broker that is replaced leaves the previous files.
+    let hasStarted: Bool =
+      context.command == .roll || draft.records.hasReached(.started)
+      || !draft.inventory.hasVolumesOrInstances
+    let willRun: Bool = draft.needs.recordsLaunch || draft.classification.state == .launched
+    brokers = !willRun ? [] : hasStarted ? draft.cluster.brokers : replaced
+    // A restore can be interrupted just before it removes its tags. Once another command deploys, the volumes are in ordinary use,
+    // and a later restore of the same backup must not resume with them.
+    if deploys && ![.restore, .prepare].contains(context.command) {
+      restored = draft.inventory.restoreVolumes.map(\.volume.id).filter(draft.inventory.dataVolumeIDs.contains)
+      draft.plan.allow(
+        .untag,
+        on: restored,
+        "Remove the tag \(RestoreTag.key), which an interrupted restore left on \(restored.joined(by: " "))."
+      )
+    }
     let unselected: [ID<EBSVolume>] = volumesWithOtherBackupTag(in: draft.inventory)
     if !unselected.isEmpty && wanted.backupTag != nil {
       draft.plan.add("Tag \(unselected.joined(by: " ")) for daily backups.")
@@ -40,12 +60,12 @@ struct DataVolumeTags {
   }
 
   private func volumesWithOtherBackupTag(in inventory: Inventory) -> [ID<EBSVolume>] {
-    inventory.dataVolumes.filter { $0.volume.backupTag != wanted.backupTag }.map(\.volume.id)
+    guard deploys || wanted.backupTag != nil else { return [] }
+    return inventory.dataVolumes.filter { $0.volume.backupTag != wanted.backupTag }.map(\.volume.id)
   }
 
   private func volumesWithOtherRequirements(in inventory: Inventory) -> [EBSVolume] {
-    guard recordsRequirements else { return [] }
-    return context.cluster.brokers.flatMap(inventory.dataVolumes).filter { $0.requirements != wanted.requirements }
+    brokers.flatMap(inventory.dataVolumes).filter { $0.requirements != wanted.requirements }
   }
 
   func applyBackupTag(in execution: Execution) throws {
@@ -53,7 +73,7 @@ struct DataVolumeTags {
     if !unselected.isEmpty, let tag: String = wanted.backupTag {
       try context.aws.tag(unselected, with: (Tag.backupKey, tag))
     } else if !unselected.isEmpty {
-      try context.aws.removeTag(Tag.backupKey, from: unselected, under: execution.plan)
+      try context.aws.removeTags(Tag.backupKey, from: unselected, under: execution.plan)
     }
   }
 
@@ -62,11 +82,22 @@ struct DataVolumeTags {
     if !outdated.isEmpty { try context.aws.tag(outdated, with: (Tag.requirementsKey, wanted.requirements)) }
   }
 
-  func problem(in inventory: Inventory) -> String? {
+  func apply(in execution: Execution) throws {
+    try applyBackupTag(in: execution)
+    try applyRequirements(in: execution)
+    if !restored.isEmpty { try context.aws.removeTags(RestoreTag.key, from: restored, under: execution.plan) }
+  }
+
+  /// A launch template creates its volume at any time, so this also tags the volumes that it reports.
+  func problem(in execution: Execution) throws -> String? {
+    let inventory: Inventory = execution.inventory
     let changed: [ID<EBSVolume>] =
       (volumesWithOtherBackupTag(in: inventory) + volumesWithOtherRequirements(in: inventory).map(\.id)).uniqued(
         by: \.self
       )
-    return changed.isEmpty ? nil : "these data volumes do not have the planned tags: \(changed.joined(by: " "))"
+    if changed.isEmpty { return nil }
+    try applyBackupTag(in: execution)
+    try applyRequirements(in: execution)
+    return "these data volumes do not have the planned tags: \(changed.joined(by: " "))"
   }
 }

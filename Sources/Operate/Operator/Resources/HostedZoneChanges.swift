@@ -22,13 +22,19 @@ struct HostedZoneChanges {
   /// Running brokers without one use other DNS records, which it would hide.
   static func createsZone(in situation: Situation, beside untagged: [UntaggedInstance]) -> Bool {
     let dns: ClusterDescription.DNS = situation.cluster.dns
+    // Only `prepare` decides on a zone that the profile doesn't ask for. The others create it again after a `delete`.
+    let isWanted: Bool = situation.context.command == .prepare || !situation.records.recorded(.zone).isEmpty
     return dns.hasOwnZone
-      || dns.domain != nil && !dns.isDomainShared && situation.inventory.members.isEmpty && untagged.isEmpty
+      || isWanted && dns.domain != nil && !dns.isDomainShared && situation.inventory.members.isEmpty && untagged.isEmpty
   }
 
-  init(planningIn draft: Draft, beside untagged: [UntaggedInstance]) throws {
+  var createsZone: Bool { domainToCreate != nil }
+
+  /// Unless the plan `reservesNames`, it only has a zone that the operator creates, and whose id the nodes' policy may need.
+  init(planningIn draft: Draft, reservesNames: Bool, beside untagged: [UntaggedInstance]) throws {
     situation = draft.situation
-    guard cluster.dns.usesRoute53 else { return }
+    let isCreated: Bool = cluster.dns.existingZone == nil && Self.createsZone(in: situation, beside: untagged)
+    guard cluster.dns.usesRoute53, reservesNames || isCreated else { return }
     id = try network.zoneID()
     if let id {
       try planUse(of: context.aws.hostedZone(id), in: draft)
@@ -36,7 +42,7 @@ struct HostedZoneChanges {
       draft.plan.add(
         "Create the private hosted zone \(domain) in \(try network.dnsVPC()). It then answers for that whole domain in the VPC."
       )
-      try planConsequences(ofZoneFor: domain, in: draft)
+      try ZoneConsequences(draft: draft).plan(for: domain)
       domainToCreate = domain
       namesToReserve = missingHosts(among: []) + (wildcard.map { [$0] } ?? [])
     } else {
@@ -78,7 +84,7 @@ struct HostedZoneChanges {
       draft.plan.add(
         "Associate the hosted zone \(zone.id) with \(vpc). It then answers for its whole domain in that VPC."
       )
-      try planConsequences(ofZoneFor: zone.domain, in: draft)
+      try ZoneConsequences(draft: draft).plan(for: zone.domain)
     }
     let claims: HostNameClaims = try HostNameClaims(in: zone.id, of: draft.situation)
     for node in draft.inventory.nodesWithoutInstance {
@@ -91,47 +97,13 @@ struct HostedZoneChanges {
     let own: [String] = cluster.listedHosts + draft.records.recorded(.placeholder)
     if let existing: DNSRecord = claims.records.first(where: { $0.isAddress && $0.host == wildcard }) {
       if isOwn || !existing.isPlaceholder { return }
-      let record: String =
-        "Name=\(wildcard),Type=A,TTL=\(existing.ttl ?? 0),ResourceRecords=[{Value=\(DNSRecord.placeholder)}]"
       context.console.log(
-        "Note: \(wildcard) answers for every missing name in the hosted zone \(zone.id). If others use that zone, run: aws route53 "
-          + "change-resource-record-sets --region \(context.region) --hosted-zone-id \(zone.id) --change-batch "
-          + "Changes=[{Action=DELETE,ResourceRecordSet={\(record)}}]".shellQuoted
+        "Note: \(wildcard) answers for every missing name in the hosted zone \(zone.id). If others use that zone, run: "
+          + context.deletionCommand(of: existing, in: zone.id)
       )
     } else if isOwn, claims.records.allSatisfy({ $0.isPartOfZone(for: zone.domain) || own.contains($0.host) }) {
       namesToReserve.append(wildcard)
     }
-  }
-
-  private func planConsequences(ofZoneFor domain: String, in draft: Draft) throws {
-    let vpc: VPC = try network.details(of: network.dnsVPC())
-    if let owner: String = vpc.ownerID, owner != context.account {
-      draft.plan.add("Warning: \(vpc.vpcID) belongs to account \(owner). \(ClusterNetwork.sharedVPCAdvice)")
-    }
-    let hidden: [String] = try names(hiddenBy: domain)
-    if hidden.isEmpty { return }
-    draft.plan.add(
-      "The hosted zone \(domain) will HIDE \(hidden.count) existing DNS name(s) from all of \(vpc.vpcID), such as "
-        + "\(hidden.prefix(10).joined(by: " ")). To keep them, change nodes.host, or set route53.zone_id to their zone."
-    )
-    draft.plan.ask("Hide these DNS records?")
-  }
-
-  /// The most specific private zone answers alone (Route 53 developer guide, "Considerations when working with a private hosted zone").
-  ///
-  /// Only the account's own zones can be searched.
-  private func names(hiddenBy domain: String) throws -> [String] {
-    func listed<Value: Sendable>(_ read: () throws -> [Value]?) throws -> [Value] {
-      try context.unlessDenied(checking: "hidden DNS records") { try read() ?? [] } ?? []
-    }
-    let zones: [HostedZone.Summary] = try listed(network.privateZones) + listed(context.aws.publicZones)
-    let names: [String] = try zones.filter { domain.isName(in: $0.domain) }.flatMap { zone in
-      try listed { try ignoring(AWSClient.missingZone) { try context.aws.records(in: zone.id) } }
-        .filter { $0.host.isName(in: domain) && !$0.isPartOfZone(for: zone.domain) }.map(\.host)
-    }
-    let own: [String] =
-      (situation.classification.mayHaveRun ? cluster.listedHosts : []) + situation.records.recorded(.placeholder)
-    return Set(names).subtracting(own).sorted()
   }
 
   /// Neither an association nor a placeholder shows whose it is, so each is recorded before its call, which may be interrupted.

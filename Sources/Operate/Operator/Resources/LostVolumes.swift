@@ -39,8 +39,9 @@ struct LostVolumes {
       try planEmptyCluster(without: lost.joined(by: ", "), in: draft)
       return
     }
-    planBlankVolumes(for: lost.joined(by: ", "), in: draft)
-    if !draft.inventory.members.isEmpty {
+    Self.planBlankVolumes(for: lost.joined(by: ", "), in: draft)
+    // Only `prepare` starts no instance.
+    if !draft.inventory.members.isEmpty || context.command != .prepare {
       held = lost
     } else if isLaunched {
       throw Failure(
@@ -49,7 +50,21 @@ struct LostVolumes {
     }
   }
 
-  private func planBlankVolumes(for brokers: String, in draft: Draft) {
+  /// Whether the nodes can't know that the other replicas of a partition are lost too.
+  var needsHelpToStart: Bool { brokers.count > 1 || !remaining.isEmpty }
+
+  /// Throws if another broker has lost its volume too, which a deployment would take for a new one, and give a blank volume.
+  static func checkNoneIsLost(besides brokers: [Int], in draft: Draft) throws(Failure) {
+    let others: [Int] = draft.records.brokersWithLostVolume.filter { !brokers.contains($0) }
+    if others.isEmpty { return }
+    throw Failure(
+      "no data volume found for broker \(others.joined(by: ", ")) either. If a volume has only lost its tag, \(draft.script) status prints "
+        + "the fix. Otherwise see \"Two volumes are lost\" in docs/recover.md."
+    )
+  }
+
+  static func planBlankVolumes(for brokers: String, in draft: Draft) {
+    let context: Context = draft.context
     context.console.log(
       "No data volume found for broker \(brokers). If the volume exists but is untagged, cancel and tag it (docs/recover.md). With a blank "
         + "volume the broker replicates from the others. Records with no other replica are lost, unless \(context.script) restore lists a backup."
@@ -57,10 +72,11 @@ struct LostVolumes {
     draft.plan.add(
       "Give broker \(brokers) a blank volume. Partitions whose last in-sync replica was on the lost volume get an unclean election."
     )
-    // A running broker ignores the deletion of unclean.leader.election.enable (KAFKA-9625).
-    if cluster.release.bytewise.hasPrefix("5.3.") {
+    if draft.cluster.keepsUncleanElections {
       draft.plan.add(
-        "Kafka 2.3 then keeps unclean elections on, so run \(context.script) roll afterwards, which restarts the other brokers."
+        context.command == .prepare
+          ? "Kafka 2.3 then keeps unclean elections on, so run \(context.script) roll afterwards, which restarts the other brokers."
+          : "Kafka 2.3 then keeps unclean elections on, so restart the other brokers, one at a time. --no-wait leaves that to roll."
       )
     }
     draft.plan.ask("Give broker \(brokers) a blank volume?", answeredBy: .blankVolumes)
@@ -98,51 +114,52 @@ struct LostVolumes {
     )
   }
 
-  /// Takes snapshots that `restore` can use, and waits for them, because a pending snapshot can still fail.
-  func saveRemainingVolumes() throws {
-    if remaining.isEmpty { return }
-    var started: [ID<Snapshot>] = []
-    let time: String = Timestamp(now: context.effects.clock.now).text
-    for (broker, volume) in remaining {
-      let snapshot: ID<Snapshot> = try context.aws.createSnapshot(
-        of: volume.id,
-        description: "Final snapshot of broker \(broker) of \(cluster.name)",
-        tags: cluster.tags(after: [
-          (Tag.brokerKey, "\(broker)"), (Snapshot.finalKey, time), (Tag.requirementsKey, volume.requirements),
-        ])
-      )
-      context.console.log("Broker \(broker): saving its data volume as snapshot \(snapshot)")
-      started.append(snapshot)
+  /// Takes snapshots that `restore` can use, and waits for them.
+  func saveRemainingVolumes(in execution: Execution) throws {
+    let time: String = context.currentTime
+    let started: [ID<Snapshot>] = try remaining.map { data in
+      let snapshot: ID<Snapshot> = try execution.startSnapshot(of: data, at: time)
+      context.console.log("Broker \(data.broker): saving its data volume as snapshot \(snapshot)")
+      return snapshot
     }
-    context.console.log("Waiting for the snapshots \(started.joined(by: " ")). Large volumes can take hours.")
-    try context.wait {
-      let listed: [Snapshot] = try context.snapshots().filter { started.contains($0.snapshotID) }
-      if let failed: Snapshot = listed.first(where: { $0.state == .error }) {
-        throw Failure(
-          "the snapshot \(failed.snapshotID) failed, so no broker got a blank volume. Run this command again."
-        )
-      }
-      if listed.count < started.count { return .waiting("EC2 does not list all of the snapshots") }
-      return listed.allSatisfy { $0.state == .completed } ? .done : .waiting(nil)
-    }
+    try execution.waitForSnapshots(started, orElse: "no broker got a blank volume")
   }
 
   /// Returns once the other brokers lead the partitions of the held ones.
-  func waitForTakeover(in execution: Execution, beforeEachAttempt prepare: () throws -> Void) throws {
+  func waitForTakeover(in execution: Execution) throws {
     if held.isEmpty { return }
     context.console.log(
       "Broker \(held.joined(by: ", ")) will not start until the other brokers have taken over its partitions."
     )
-    try context.wait {
-      try execution.reload()
-      if held.allSatisfy({ !execution.inventory.dataVolumes(of: $0).isEmpty }) { return .done }
-      try prepare()
-      guard let other: Member = execution.inventory.running.first(where: { $0.broker.map(held.contains) == false })
-      else {
-        return .waiting("no other broker is running")
+    try execution.wait { try problemWithTakeover(in: execution) }
+  }
+
+  /// Tries once to give the held brokers' partitions to the others.
+  func problemWithTakeover(in execution: Execution) throws -> String? {
+    if held.allSatisfy({ !execution.inventory.dataVolumes(of: $0).isEmpty }) { return nil }
+    try execution.updateDNS()
+    guard let other: Member = execution.inventory.running.first(where: { $0.broker.map(held.contains) == false }) else {
+      return "no other broker is running"
+    }
+    let result: ProcessResult = try context.nodes.call(.electLeaders(without: held), on: other.instance)
+    return result.isSuccess ? nil : (result.outputText + result.errorText).withoutFinalLineBreaks
+  }
+
+  /// A node holds back a blank broker while a partition with other replicas has no leader.
+  func startBlankBrokers(in execution: Execution) throws {
+    for member in execution.inventory.members(ofAny: brokers) where member.isRunning {
+      let result: ProcessResult = try context.nodes.call(.start(without: brokers), on: member.instance)
+      for reason in Self.reasonsToWait(in: result.outputText + result.errorText) {
+        context.console.logOnce("The blank brokers wait, because \(reason). Start it.")
       }
-      let result: ProcessResult = try context.nodes.call(.electLeaders(without: held), on: other.instance)
-      return result.isSuccess ? .done : .waiting((result.outputText + result.errorText).withoutFinalLineBreaks)
+    }
+  }
+
+  /// The parts of a node's output that read like "broker 3 may have more records".
+  static func reasonsToWait(in output: String) -> [String] {
+    let ending: String = " may have more records"
+    return output.lines.filter { $0.bytewise.contains(ending) }.map { line in
+      line.prefix(before: ending).dropFirst(line.prefix(before: "broker ").count) + ending
     }
   }
 }

@@ -17,11 +17,10 @@ struct NodeRoleChanges {
   /// `zone` is the hosted zone that the policies name, if it exists.
   init(planningIn draft: Draft, zone: ID<HostedZone>?) throws {
     (context, waitsForEC2) = (draft.context, draft.inventory.members.isEmpty)
-    for path in resources.createsRoles ? context.files.policies : [] {
-      let suffix: Substring = path.dropFirst("iam/policy".utf8.count).prefix(before: ".json")
-      roles.append((try ClusterRole(named: context.cluster.launch.stack + suffix, in: context), path))
+    roles = try Self.roles(in: context).map { (try ClusterRole(named: $0.name, in: draft.context), $0.policy) }
+    if let name: String = resources.sessionRole, [.prepare, .launch].contains(context.command) {
+      try planSessionRole(named: name, in: draft)
     }
-    if let name: String = resources.sessionRole { try planSessionRole(named: name, in: draft) }
     for (role, path) in roles {
       if try role.existsAsOwn() {
         try planUpdate(of: role, to: path, zone: zone, in: draft)
@@ -36,7 +35,14 @@ struct NodeRoleChanges {
     }
   }
 
-  /// The operator's policy of such a cluster allows no new role, so an administrator creates it once.
+  /// The roles that the rendered files have, each with the path of its policy.
+  static func roles(in context: Context) -> [(name: String, policy: String)] {
+    (context.cluster.resources.createsRoles ? context.files.policies : []).map { path in
+      (context.cluster.launch.stack + path.dropFirst("iam/policy".utf8.count).prefix(before: ".json"), path)
+    }
+  }
+
+  /// The operator's policy of such a cluster allows no new role, so an administrator creates it once, with `prepare`.
   private mutating func planSessionRole(named name: String, in draft: Draft) throws {
     var exists: Bool = try isOwn(sessionRole: name)
     // IAM may not show a role yet that has just been created.
@@ -45,6 +51,13 @@ struct NodeRoleChanges {
       exists = try isOwn(sessionRole: name)
     }
     guard exists || draft.inventory.members.isEmpty else { return }
+    guard context.command == .prepare else {
+      hasSessionRole = exists
+      if exists { return }
+      return draft.plan.add(
+        "The nodes get no IAM role, so this machine must reach them over SSH. To use Systems Manager instead, first run \(context.script) prepare."
+      )
+    }
     hasSessionRole = true
     if !exists {
       let role: ClusterRole = try ClusterRole.asAdministrator(in: context) { try ClusterRole(named: name, in: context) }
@@ -74,10 +87,7 @@ struct NodeRoleChanges {
       draft.plan.add("Set the policy of the IAM role and instance profile \(role.name) to \(path)\(changes).")
     }
     if resources.managedPolicies.isEmpty { return }
-    let attached: [String] = try context.aws.managedPolicies(ofRole: role.name)
-    for arn in resources.managedPolicies where !attached.contains(arn) {
-      draft.addRisk("The nodes GET ACCESS to AWS through the policy \(arn).")
-    }
+    Risks(draft: draft).planPolicies(beyond: try context.aws.managedPolicies(ofRole: role.name))
   }
 
   /// The rendered policy, with what only AWS knows in place of its placeholders.

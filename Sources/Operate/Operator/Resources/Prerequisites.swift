@@ -4,28 +4,30 @@ import Operations
 /// All that a launch template and its user-data refer to, apart from the data volumes.
 struct Prerequisites {
   private let situation: Situation
-  private let roles: NodeRoleChanges
+  let roles: NodeRoleChanges
   private let bundle: Bundle?
   private let authority: AuthorityChanges?
   private var bundleParts: [String] = []
   private(set) var securityGroup: SecurityGroupChanges?
   private(set) var zone: HostedZoneChanges
 
-  init(planningIn draft: Draft, securityGroup: SecurityGroupChanges?, beside untagged: [UntaggedInstance]) throws {
-    situation = draft.situation
-    authority = try AuthorityChanges(planningIn: draft)
-    if let authority, authority.replacesDeletedCA {
-      throw Failure(
-        "the certificate authority of the running brokers, \(authority.name), has been deleted. To replace it, run \(draft.context.script) authority."
-      )
-    }
-    try authority?.planEncryption(in: draft)
-    zone = try HostedZoneChanges(planningIn: draft, beside: untagged)
+  init(
+    planningIn draft: Draft,
+    securityGroup: SecurityGroupChanges?,
+    authority: AuthorityChanges?,
+    reservesNames: Bool,
+    beside untagged: [UntaggedInstance]
+  ) throws {
+    (situation, self.authority) = (draft.situation, authority)
+    zone = try HostedZoneChanges(planningIn: draft, reservesNames: reservesNames, beside: untagged)
     roles = try NodeRoleChanges(planningIn: draft, zone: zone.id)
     bundle = Bundle(in: draft.context)
     try bundle?.addUpload(to: &draft.plan)
     self.securityGroup = securityGroup
-    try self.securityGroup?.plan(in: draft, hasSessionRole: roles.hasSessionRole)
+    // Only `launch` can't leave it to a later run to find out whether the role has reached the running nodes.
+    let isReachable: Bool =
+      roles.hasSessionRole && (draft.context.command == .prepare || draft.inventory.running.isEmpty)
+    try self.securityGroup?.plan(in: draft, hasSessionRole: isReachable)
     let own: [String] =
       draft.cluster.network.securityGroups + (draft.cluster.resources.instanceProfile.map { [$0] } ?? [])
     draft.remember(own.map { draft.records.fact(.fromProfile, $0) })

@@ -28,30 +28,32 @@ struct SecurityGroupChanges {
   private var cluster: ClusterDescription { situation.cluster }
 
   /// Finds the group; nil if the profile names the user's own.
-  init?(in situation: Situation) throws {
-    guard situation.cluster.network.createsSecurityGroup else { return nil }
-    self.situation = situation
-    existing = try situation.context.aws.securityGroup(
-      named: situation.cluster.securityGroupName,
-      in: situation.network.vpc()
-    )
+  ///
+  /// `known` is the one that this command has found or created, which EC2 may omit from a search.
+  init?(in draft: Draft, known: ID<SecurityGroup>? = nil) throws {
+    guard draft.cluster.network.createsSecurityGroup else { return nil }
+    situation = draft.situation
+    existing = try known.map { try draft.aws.securityGroups([$0]).first } ?? Self.find(in: draft)
     id = existing?.id
-    try existing.map(checkOwner)
   }
 
-  private var ownDescription: String { "Kafka cluster \(cluster.name)" }
+  private static func description(for cluster: ClusterDescription) -> String { "Kafka cluster \(cluster.name)" }
 
-  private func checkOwner(of group: SecurityGroup) throws {
-    if group.clusterID != nil, group.clusterID != cluster.id, situation.inventory.members.isEmpty {
-      throw Failure(
-        "the security group \(group.id) belongs to another cluster named \(cluster.name). Choose a different name, or delete that cluster from its own directory."
-      )
+  /// It is the cluster's if it has its tag, or the description that the operator gives it.
+  private static func find(in draft: Draft) throws -> SecurityGroup? {
+    let cluster: ClusterDescription = draft.cluster
+    guard
+      let group: SecurityGroup = try draft.aws.securityGroup(named: cluster.securityGroupName, in: draft.network.vpc())
+    else { return nil }
+    if let id: String = group.clusterID, draft.inventory.members.isEmpty {
+      try draft.checkOwner(of: "the security group \(group.id)", withIDs: [id])
     }
-    if group.clusterName == cluster.name || group.description == ownDescription { return }
-    context.console.log(
+    if group.clusterName == cluster.name || group.description == description(for: cluster) { return group }
+    draft.console.log(
       "If \(group.id) is the security group of \(cluster.name), give it the tag \(Tag.clusterKey)=\(cluster.name)."
     )
-    throw Failure(unrelated: "security group", named: group.name)
+    try draft.refuse(unrelated: "security group", named: group.name)
+    return nil
   }
 
   /// The existing rules, in which `Opening.nodes` stands for the group itself.
@@ -110,27 +112,13 @@ struct SecurityGroupChanges {
     if source != Opening.nodes && !isOwnAddress { draft.markAsRisky() }
   }
 
-  /// The VPC's CIDR blocks that clients may connect from.
-  ///
-  /// Only a new cluster gets every block: an existing one never admits more addresses unless the profile says so.
+  /// A block counts as admitted if it may reach all the ports that are open.
   private func clientBlocks(for ports: [Int], in draft: Draft) throws -> [String] {
-    let blocks: [String] = try situation.network.details().blocks
-    // A block counts as admitted if it may reach all the ports that are open.
     let counts: [String: Int] = Dictionary(sources(reaching: ports).map { ($0, 1) }, uniquingKeysWith: +)
-    let admitsAll: Bool = cluster.resources.admitsWholeVPC || counts.isEmpty && !situation.classification.mayHaveRun
-    var admitted: [String] = Array(blocks.prefix(1))
-    for block in blocks.dropFirst() {
-      if admitsAll || counts[block] == counts.values.max() ?? 0 || draft.records.history.has(.clients(in: block)) {
-        // So that it is admitted again after an interrupted launch, or after a delete.
-        draft.remember([.clients(in: block)])
-        admitted.append(block)
-      } else {
-        context.console.logOnce(
-          "Note: clients in the VPC's block \(block) cannot connect. To admit them, add vpc to network.clients."
-        )
-      }
-    }
-    return admitted
+    return draft.clientBlocks(
+      of: try situation.network.details(),
+      admitted: counts.filter { $0.value == counts.values.max() }.map(\.key)
+    )
   }
 
   /// If AWS denies Systems Manager, SSH needs the user's consent.
@@ -164,7 +152,7 @@ struct SecurityGroupChanges {
       ?? context.aws.createSecurityGroup(
         named: cluster.securityGroupName,
         in: situation.network.vpc(),
-        description: ownDescription,
+        description: Self.description(for: cluster),
         tags: cluster.tags(after: [(Tag.nameKey, cluster.securityGroupName)])
       )
     id = group
@@ -178,5 +166,27 @@ struct SecurityGroupChanges {
         try context.aws.add(rule.source == Opening.nodes ? .init(port: rule.port, source: "\(group)") : rule, to: group)
       }
     }
+  }
+}
+
+extension Draft {
+  /// The VPC's CIDR blocks that clients may connect from, the primary one first, given those that AWS admits now.
+  ///
+  /// Only a new cluster gets every block: an existing one never admits more addresses unless the profile says so.
+  func clientBlocks(of vpc: VPC, admitted: [String]) -> [String] {
+    let admitsAll: Bool = cluster.resources.admitsWholeVPC || admitted.isEmpty && !classification.mayHaveRun
+    var blocks: [String] = Array(vpc.blocks.prefix(1))
+    for block in vpc.blocks.dropFirst() {
+      if admitsAll || admitted.contains(block) || history.has(.clients(in: block)) {
+        // So that it is admitted again after an interrupted launch, or after a delete.
+        remember([.clients(in: block)])
+        blocks.append(block)
+      } else {
+        console.logOnce(
+          "Note: clients in the VPC's block \(block) cannot connect. To admit them, add vpc to network.clients."
+        )
+      }
+    }
+    return blocks
   }
 }

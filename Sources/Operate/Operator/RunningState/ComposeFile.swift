@@ -1,27 +1,47 @@
 import AWS
+import State
 import Text
 import YAML
 
 /// What a node's compose file shows of the state of its data.
 struct ComposeFile {
-  private let services: Mapping
+  let text: String
+  let document: YAMLNode
+  private var services: Mapping { document["services"]?.mapping ?? Mapping() }
 
   /// A file that can't be read shows nothing.
-  init(_ text: String) {
-    services = YAMLNode(parsing: text)?.mapping?["services"]?.mapping ?? Mapping()
-  }
+  init(_ text: String) { (self.text, document) = (text, YAMLNode(parsing: text) ?? .null) }
 
-  private func setting(_ name: String) -> String? {
-    services["broker"]?.mapping?["environment"]?.mapping?["KAFKA_\(name)"]?.scalar?.text
+  var hasBroker: Bool { services["broker"] != nil }
+  /// As `sha256sum` on a node gives it.
+  var hash: String { AcceptedHashes.hash(of: text.asUnixFile) }
+
+  /// A variable of the broker, without its prefix `KAFKA_`.
+  func setting(_ name: String) -> String? { services["broker"]?["environment", "KAFKA_\(name)"]?.scalar?.text }
+
+  /// Each image that Compose certainly pulls under that name, with its platform or an empty string.
+  var images: Set<[String]> {
+    let all: [YAMLNode] = services.entries.map(\.value)
+    let built: [String?] = all.filter { $0["build"] != nil }.map { $0["image"]?.text }
+    return Set(
+      all.compactMap { service in
+        guard let image: String = service["image"]?.text, !image.bytewise.contains("$"), !built.contains(image),
+          service["profiles"] == nil, service["pull_policy"]?.text != "never"
+        else { return nil }
+        return [image, service["platform"]?.text ?? ""]
+      }
+    )
   }
 
   /// The voters of ZooKeeper and KRaft, without their ports.
   ///
   /// A single one has no address either.
-  var quorum: [String] {
-    services.entries.flatMap { $0.value.mapping?["environment"]?.mapping?.entries ?? [] }
-      .filter { $0.key.bytewise.hasSuffix("ZOOKEEPER_SERVERS") || $0.key.bytewise.hasSuffix("QUORUM_VOTERS") }
-      .compactMap(\.value.scalar?.text).flatMap { list in
+  var quorum: [String] { Self.quorum(in: text.lines) }
+
+  /// Reads single lines, because a node may have sent only those.
+  static func quorum(in lines: [String]) -> [String] {
+    lines.filter(Pattern("ZOOKEEPER_SERVERS|QUORUM_VOTERS").matches)
+      .compactMap { YAMLNode(parsing: $0)?.mapping?.entries.first?.value.text }.flatMap { list in
         let voters: [Substring] = list.bytewise.replacing(";", with: ",").bytewise.split(separator: ",")
         return voters.map { String($0.prefix(before: ":").prefix(before: voters.count > 1 ? ":" : "@")) }
       }

@@ -115,30 +115,11 @@ struct RunningStateCheck {
   }
 
   private func refusal(of state: Requirements, of subject: String) throws -> Failure {
-    if let commit: String = try commit(fitting: state) {
-      let root: String = canonicalPath(of: context.directory.root) ?? context.directory.root
-      context.console.log(
-        "Commit \(commit) has files that fit: git -C \(root.shellQuotedIfNeeded) restore --source \(commit) -- . ':!launched-in' ':!*.tfstate*'"
-      )
-    }
+    try FittingCommit(of: .state(state), in: context).map { context.console.log($0.advice) }
     return Failure(
       "\(subject) \(state.mismatch(with: rendered)), and render has not checked that change. Nothing was changed. Get the output directory "
         + "that was last deployed, from git or from the person who deployed it. Then render over that directory, without --not-launched. "
         + "If it is lost, see \"The output directory is lost\" in docs/recover.md."
     )
-  }
-
-  /// Nil also without git, or outside a repository.
-  private func commit(fitting state: Requirements) throws -> String? {
-    func git(_ arguments: String...) throws -> [String] {
-      do {
-        return try context.effects.run("git", ["-C", context.directory.root] + arguments).outputText.lines
-      } catch is FileError {
-        return []
-      }
-    }
-    return try git("log", "--all", "--format=%h", "--", ClusterScript.path).first { commit in
-      try git("show", "\(commit):./\(ClusterScript.path)").contains(where: "REQUIRES='\(state)'".bytewise.elementsEqual)
-    }
   }
 }

@@ -1,5 +1,6 @@
 import AWS
 import Operations
+import Text
 
 /// Creates the certificate authority (CA) in Parameter Store, and keeps it under the right KMS key.
 struct AuthorityChanges {
@@ -12,18 +13,61 @@ struct AuthorityChanges {
 
   var name: String { parameter.name }
 
+  /// The CA's KMS key, if it is one that a stack or module has created, and may have left behind.
+  private(set) var retainedKey: ID<KMSKey>?
+  /// Whether the plan makes that key usable again.
+  private(set) var enablesKey: Bool = false
+
   /// Nil unless the cluster keeps its CA in Parameter Store.
-  init?(planningIn draft: Draft) throws {
+  ///
+  /// With `adoptsKey`, a stack or module takes over the key of an earlier one.
+  init?(planningIn draft: Draft, adoptsKey: Bool = false) throws {
     guard let authority: ClusterDescription.Authority = draft.cluster.authority else { return nil }
     parameter = AuthorityParameter(authority, in: draft.context)
     plannedKey = try parameter.currentKey()
     if let plannedKey {
-      try planUse(encryptedWith: plannedKey, in: draft)
+      if adoptsKey { try planAdoption(of: plannedKey, in: draft) }
+      if retainedKey == nil { try planUse(encryptedWith: plannedKey, in: draft) }
       return
     }
     ofFirstBroker = try caOfFirstBroker(in: draft)
     if ofFirstBroker == nil { replacesDeletedCA = try AuthorityLoss(parameter: name, draft: draft).plan() }
     try planCreation(in: draft)
+  }
+
+  /// For a command that gives new instances their CA; it refuses to replace that of running brokers, who would not trust them.
+  init?(forInstancesIn draft: Draft) throws {
+    try self.init(planningIn: draft, adoptsKey: draft.cluster.launch.tracksResources)
+    guard replacesDeletedCA else { return }
+    throw Failure(
+      "the certificate authority of the running brokers, \(name), has been deleted. To replace it, run \(draft.script) authority."
+    )
+  }
+
+  /// For a command that launches an instance, but creates no CA.
+  static func checkIsUsable(in context: Context) throws {
+    guard let authority: ClusterDescription.Authority = context.cluster.authority else { return }
+    let parameter: AuthorityParameter = AuthorityParameter(authority, in: context)
+    guard let key: ID<KMSKey> = try parameter.currentKey() else {
+      throw Failure(
+        "the certificate authority \(parameter.name) does not exist, so a new instance could not start. Run \(context.script) authority."
+      )
+    }
+    if try ![.enabled, .unknown].contains(parameter.key.state(of: key)) { throw parameter.unusable(key) }
+  }
+
+  private mutating func planAdoption(of id: ID<KMSKey>, in draft: Draft) throws {
+    guard !id.description.bytewise.hasPrefix("alias/"),
+      let key: KMSKey = try ignoring("NotFound", in: { try draft.aws.key(id) }),
+      key.description == parameter.key.ownDescription
+    else { return }
+    (retainedKey, enablesKey) = (id, [.pendingDeletion, .disabled].contains(key.keyState))
+    let verb: String = key.keyState == .disabled ? "Enable" : "Cancel the deletion of"
+    draft.plan.allow(.enable, on: enablesKey ? [id] : [], "\(verb) the KMS key \(id), which encrypts the CA.")
+  }
+
+  func enableRetainedKey(under plan: ApprovedPlan, with aws: AWSClient) throws {
+    if enablesKey, let retainedKey { try aws.enable(retainedKey, under: plan) }
   }
 
   /// Throws if the parameter exists, but isn't the CA that a growing cluster already uses.
@@ -58,7 +102,7 @@ struct AuthorityChanges {
       on: [name],
       "Create the certificate authority (CA) in the parameter \(name), encrypted with the KMS key \(key.name)."
     )
-    if key.hasOwnAlias, let target: ID<KMSKey> = try key.find(), try !key.isOwn(target, records: draft.records) {
+    if key.hasOwnAlias, let target: ID<KMSKey> = try key.find(), try !draft.isOwn(target) {
       draft.plan.add(
         "Warning: \(key.name) exists, and its key \(target) was not created for this cluster. For another key, set security.kms_key."
       )
@@ -82,9 +126,7 @@ struct AuthorityChanges {
       let sentence: String = "Delete the CA in \(name), whose KMS key \(key) is deleted, and create a new CA."
       for action: Plan.Action in [.delete, .create] { draft.plan.allow(action, on: [name], sentence) }
     case .disabled, .pendingImport:
-      throw Failure(
-        "the KMS key \(key) is disabled or deleted, so a new instance could not read \(name). Cancel any deletion, then run: aws kms enable-key \(options)"
-      )
+      throw parameter.unusable(key)
     case .enabled, .unknown:
       guard draft.classification.state == .new else { return }
       draft.plan.add("Use the existing CA in \(name). The certificates and passwords of an earlier cluster stay valid.")
@@ -93,7 +135,8 @@ struct AuthorityChanges {
 
   /// With the account's default key, any instance with access to Parameter Store can decrypt the CA.
   func planEncryption(in draft: Draft) throws {
-    guard let plannedKey, parameter.key.name != "alias/aws/ssm", try parameter.key.find() != plannedKey else { return }
+    guard let plannedKey, parameter.key.name != "alias/aws/ssm", try parameter.key.find() ?? retainedKey != plannedKey
+    else { return }
     try parameter.checkOwner()
     draft.plan.allow(
       .overwrite,
@@ -102,14 +145,27 @@ struct AuthorityChanges {
     )
   }
 
-  func apply(in execution: Execution) throws {
-    guard let key: ID<KMSKey> = try parameter.currentKey() else { return try create(in: execution) }
-    if execution.plan.allows(.delete, on: name), try parameter.key.state(of: key) == .pendingDeletion {
-      try execution.context.aws.deleteParameter(named: name, under: execution.plan)
-      return try create(in: execution)
+  /// Whether `create` would not have to wait for a stack or module to create the KMS key.
+  func canCreate() throws -> Bool { try parameter.key.find() != nil }
+
+  /// Creates the CA, unless it exists.
+  ///
+  /// Returns the key that encrypts one that existed.
+  @discardableResult
+  func provide(in execution: Execution) throws -> ID<KMSKey>? {
+    if let key: ID<KMSKey> = try parameter.currentKey() {
+      guard execution.plan.allows(.delete, on: name), try parameter.key.state(of: key) == .pendingDeletion else {
+        try execution.remember([.authority])
+        return key
+      }
+      try execution.aws.deleteParameter(named: name, under: execution.plan)
     }
-    try execution.remember([.authority])
-    guard execution.plan.allows(.overwrite, on: name) else { return }
+    try create(in: execution)
+    return nil
+  }
+
+  func apply(in execution: Execution) throws {
+    guard let key: ID<KMSKey> = try provide(in: execution), execution.plan.allows(.overwrite, on: name) else { return }
     let wanted: ID<KMSKey> = try parameter.key.provide(in: execution)
     if wanted == key { return }
     try execution.context.aws.overwriteSecret(

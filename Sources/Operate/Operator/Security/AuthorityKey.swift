@@ -18,19 +18,10 @@ struct AuthorityKey {
 
   var ownDescription: String { Self.descriptionPrefix + context.cluster.name }
   /// False if the profile names a key.
-  var hasOwnAlias: Bool { name == "alias/kafka-\(context.cluster.name)" }
+  var hasOwnAlias: Bool { name == context.cluster.keyAlias }
 
   /// Nil if it doesn't exist yet.
   func find() throws -> ID<KMSKey>? { try hasOwnAlias ? context.aws.target(ofAlias: name) : ID(name) }
-
-  /// Nil if that key is gone, or may not be read.
-  func description(of key: ID<KMSKey>) throws -> String? {
-    try ignoring("NotFound", "AccessDenied") { try context.aws.key(key) }?.description
-  }
-
-  func isOwn(_ key: ID<KMSKey>, records: Records) throws -> Bool {
-    try records.hasRecorded(.key, key) || description(of: key) == ownDescription
-  }
 
   /// A key that is gone counts as one that is being deleted.
   ///
@@ -52,7 +43,7 @@ struct AuthorityKey {
       }
       // A key that no history records may be from a command that was interrupted between the alias and the rotation.
       if isCreatedByOperator, hasOwnAlias, !execution.records.hasRecorded(.key, key),
-        try description(of: key) == ownDescription
+        try context.aws.keyIfReadable(key)?.description == ownDescription
       {
         _ = try Lookup(tolerating: \.isDenial) { try context.aws.enableRotation(of: key) }
       }
@@ -85,5 +76,17 @@ struct AuthorityKey {
   /// eventual consistency" and "ABAC for AWS KMS").
   private func onNewKey<Value>(_ call: () throws -> Value) throws -> Value {
     try context.effects.retrying("NotFoundException", "AccessDenied", minutes: 6, call)
+  }
+}
+
+extension ClusterDescription {
+  /// That of the KMS key that is created for the CA.
+  var keyAlias: String { "alias/kafka-\(name)" }
+}
+
+extension Situated {
+  func isOwn(_ key: ID<KMSKey>) throws -> Bool {
+    try records.hasRecorded(.key, key)
+      || aws.keyIfReadable(key)?.description == AuthorityKey.descriptionPrefix + cluster.name
   }
 }

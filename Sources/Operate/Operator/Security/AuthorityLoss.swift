@@ -33,7 +33,10 @@ struct AuthorityLoss {
     let doubt: String? =
       silent.isEmpty ? nil : "Could not check whether these instances already have a CA: \(silent.joined(by: " "))."
     if hadCA { return true }
-    if try mayDataDependOnCA(haveAllNodesAnswered: silent.isEmpty && !inventory.running.isEmpty) {
+    // A backup may be older than anything else that is left.
+    if try context.command == .restore
+      || mayDataDependOnCA(haveAllNodesAnswered: silent.isEmpty && !inventory.running.isEmpty)
+    {
       draft.plan.add(
         "\(context.cluster.name) may have run with a CA, but \(parameter) does not exist. With a new CA, all clients need new certificates "
           + "and passwords (docs/secure.md).\(doubt.map { " \($0)" } ?? "")"

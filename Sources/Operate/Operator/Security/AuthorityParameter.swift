@@ -19,28 +19,39 @@ struct AuthorityParameter: AuthorityStore {
   /// The CA, with its private key.
   func text() throws -> String { try context.aws.value(ofParameter: name, isSecret: true).withoutFinalLineBreaks }
 
+  /// Nothing can be decrypted with a key that is disabled or being deleted (KMS developer guide, "Key states of AWS KMS keys").
+  func unusable(_ key: ID<KMSKey>) -> Failure {
+    Failure(
+      "the KMS key \(key) is disabled or deleted, so a new instance could not read \(name). Cancel any deletion, then run: "
+        + "aws kms enable-key --region \(context.region) --key-id \(key)"
+    )
+  }
+
   func addEdit(to plan: inout Plan) throws {
     try checkOwner()
     plan.allow(.overwrite, on: [name], "Overwrite the CA in the parameter \(name).")
   }
 
   func checkOwner() throws {
-    if let owner: Substring = try owner(), owner != context.cluster.name {
+    if let owner: Substring = try Self.otherOwner(of: name, sharedKey: key.name, in: context) {
       throw Failure(
         "the CA in \(name) belongs to the cluster \(owner), and this command would overwrite it. Give this cluster its own security.authority_parameter, and render again."
       )
     }
   }
 
-  /// The cluster that has created a parameter with a name of the user's choice, if its description or that of its key says.
-  private func owner() throws -> Substring? {
+  /// The other cluster that has created a parameter with a name of the user's choice, if its description or that of its key says.
+  ///
+  /// The profile may name the key of another cluster as its `sharedKey`.
+  static func otherOwner(of name: String, sharedKey: String?, in context: Context) throws -> Substring? {
     guard name != "/kafka-cloud-init/\(context.cluster.name)",
       let parameter: Parameter = try context.aws.parameter(named: name)
     else { return nil }
-    if let owner: Substring = parameter.description?.removingPrefix(AuthorityKey.descriptionPrefix) { return owner }
-    // The profile may name the key of another cluster.
-    guard let current: ID<KMSKey> = parameter.keyID, "\(current)" != key.name else { return nil }
-    return try key.description(of: current)?.removingPrefix(AuthorityKey.descriptionPrefix)
+    var owner: Substring? = parameter.description?.removingPrefix(AuthorityKey.descriptionPrefix)
+    if owner == nil, let current: ID<KMSKey> = parameter.keyID, "\(current)" != sharedKey {
+      owner = try context.aws.keyIfReadable(current)?.description?.removingPrefix(AuthorityKey.descriptionPrefix)
+    }
+    return owner == context.cluster.name[...] ? nil : owner
   }
 
   func read(_ edit: AuthorityEdit) throws -> String { try apply(edit, to: text()) }

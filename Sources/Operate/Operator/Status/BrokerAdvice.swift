@@ -158,14 +158,17 @@ struct BrokerAdvice {
   func bootError(of instance: ID<Instance>) throws -> [String] {
     switch try Lookup({ try context.aws.consoleOutput(of: instance) }) {
     case .known(let text):
-      let failure: Pattern = Pattern("kafka-node: step [^ ]* failed: ")
-      return text.bytewise.replacing("\r", with: "").lines.filter(failure.matches).suffix(1).map { line in
-        "step "
-          + line.bytewise.split(separator: "kafka-node: step ", omittingEmptySubsequences: false).suffix(1).joined()
-      }
+      return Self.bootError(onConsole: text)
     case .unknown(let error):
       context.console.logOnce("Note: cannot read boot errors from the console\(error.code.map { " (\($0))" } ?? "")")
       return []
+    }
+  }
+
+  static func bootError(onConsole text: String) -> [String] {
+    let failure: Pattern = Pattern("kafka-node: step [^ ]* failed: ")
+    return text.bytewise.replacing("\r", with: "").lines.filter(failure.matches).suffix(1).map { line in
+      "step " + line.bytewise.split(separator: "kafka-node: step ", omittingEmptySubsequences: false).suffix(1).joined()
     }
   }
 }

@@ -87,7 +87,7 @@ struct InstanceAdvice {
   ///
   /// A group that doesn't exist yet is an error of AWS's.
   func onFailedLaunches() throws -> [String] {
-    guard cluster.launch.createsGroups else { return [] }
+    guard cluster.launch.createsGroups || cluster.launch.needsOwnGroup else { return [] }
     let groups: [String] = Set(survey.inventory.brokersWithoutInstance.compactMap { cluster.node($0)?.group }).sorted()
     return try groups.concurrentMap { [aws = context.aws] group -> [String] in
       guard case .known(let failure?) = try Lookup({ try aws.latestActivity(ofGroup: group)?.failure }) else {
@@ -105,9 +105,9 @@ struct InstanceAdvice {
   }
 
   /// The command after which the data volume outlives this instance.
-  func keepingVolume(of instance: ID<Instance>) -> String {
+  func keepingVolume(of instance: ID<Instance>, at device: String? = nil) -> String {
     "aws ec2 modify-instance-attribute --region \(context.region) --instance-id \(instance) "
-      + "--block-device-mappings 'DeviceName=\(context.cluster.dataVolume.device),Ebs={DeleteOnTermination=false}'"
+      + "--block-device-mappings 'DeviceName=\(device ?? context.cluster.dataVolume.device),Ebs={DeleteOnTermination=false}'"
   }
 
   /// For instances that can't be named.

@@ -8,12 +8,14 @@ struct TopicChange: Sendable, CustomStringConvertible {
   init(_ line: String) { description = line }
 
   var topic: String { String(description.prefix(before: ": ")) }
-  private var action: Substring { description.removingPrefix("\(topic): ") ?? "" }
+  var action: Substring { description.removingPrefix("\(topic): ") ?? "" }
 
   /// The change without the current value, which may differ by the time that it is applied.
   var goal: Substring { description.prefix(before: " (") }
   /// Whether it only reports something that no command changes.
   var isRemark: Bool { action.bytewise.hasPrefix("keep ") || action.bytewise.hasPrefix("cannot start ") }
+  /// The setting with which the brokers of the rendered release would not start.
+  var rejectedSetting: Substring? { action.removingPrefix("cannot start with ") }
   var isImpossible: Bool { action.bytewise.hasPrefix("cannot ") }
   /// Whether it can delete data, or send record keys to different partitions.
   var isRisky: Bool { description.bytewise.contains(";") }

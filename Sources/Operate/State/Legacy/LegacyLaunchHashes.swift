@@ -5,7 +5,7 @@ extension AcceptedHashes {
   /// Adds launch template hashes to a render manifest that has none because an earlier version of this program wrote it.
   ///
   /// Without the hashes, `roll` could not tell which instances still need to be replaced. The hash covers the instance
-  /// type and the user-data, except the files that a restart can update. `is_user_data_current` in roll.sh computes the
+  /// type and the user-data, except the files that a restart can update. `roll` computes the
   /// same hash from a running instance.
   /// - Parameters:
   ///   - manifest: the earlier render's manifest.

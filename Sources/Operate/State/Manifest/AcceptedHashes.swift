@@ -18,7 +18,7 @@ package struct AcceptedHashes: Sendable {
     case acls
   }
 
-  /// Removes the lines that list accepted hashes from the text of a render manifest, `cluster.sh` or its description.
+  /// Removes the lines that list accepted hashes from the text of a render manifest or of the operator's description.
   package static func removed(from record: [UInt8]) -> [UInt8] {
     var historyEnd: String?
     let others = record.lines.filter { line in
@@ -28,9 +28,10 @@ package struct AcceptedHashes: Sendable {
         return false
       }
       if text.bytewise.hasSuffix("\"\(historyKey)\": [") { historyEnd = text.prefix(before: "\"") + "]" }
-      return !text.bytewise.hasPrefix("ACCEPTED_HASHES=") && !text.bytewise.hasPrefix("EARLIER_USER_DATA=")
-        && !text.bytewise.contains("\"\(prefix)") && !text.bytewise.hasPrefix("  \"\(Lineage.userDataKey)")
-        && !text.bytewise.hasPrefix(#"  "earlierHashes""#) && !text.bytewise.hasPrefix(#"  "launchHashes""#)
+      return !text.bytewise.contains("\"\(prefix)")
+        && ![Lineage.userDataKey, "earlierHashes", "launchHashes", "fileHashes"].contains {
+          text.bytewise.hasPrefix("  \"\($0)")
+        }
     }
     return Array(others.joined(separator: [UInt8(ascii: "\n")]))
   }

@@ -24,7 +24,7 @@ package struct Lineage: Sendable {
   /// Two nodes suffice to recognize a cluster while one is down.
   private static let hashedNodeCount: Int = 2
   private static let maxHashCount: Int = 80
-  /// Stands for unknown hashes in `earlierHashes`, until the next change; older-files.sh reads it.
+  /// Stands for unknown hashes in `earlierHashes`, until the next change.
   package static let gap: String = "unrecorded"
   private static let requirementsKey: String = "requires"
   private static let predecessorsKey: String = "deploys_over"
@@ -137,7 +137,7 @@ package struct Lineage: Sendable {
     AcceptedHashes.hash(of: template.filter { !UTF8.isContinuation($0) }.map { $0 < 0x80 ? $0 : UInt8(ascii: "?") })
   }
 
-  /// Hashes the header, the bundle's name and the files that a restart can update, as `hash_user_data` in rendered.sh does.
+  /// Hashes the header, the bundle's name and the files that a restart can update.
   package static func hash(ofUserData document: [UInt8]) -> String {
     let lines = AcceptedHashes.lines(ofUserData: document).enumerated().filter { index, line in
       index == 1 || line.isUpdatable || line.text.utf8.drop { $0 == UInt8(ascii: " ") }.starts(with: "BUNDLE=".utf8)
@@ -145,7 +145,7 @@ package struct Lineage: Sendable {
     return AcceptedHashes.hash(of: Array(lines.map { plainText(of: $1.text) }.joined().utf8))
   }
 
-  /// A line of user-data as it would be if no file were encoded, like `decode_files` in rendered.sh.
+  /// A line of user-data as it would be if no file were encoded.
   package static func plainText(of line: Substring) -> String {
     if line == "  encoding: gz+b64" { return "" }
     guard let encoded: Substring = line.removingPrefix("  content: "),

@@ -10,6 +10,7 @@ from .clusters import cluster
 from .kafka import Client
 from .lab import Lab
 from .machine import Machine
+from .places import node_functions
 from .profile import settings
 from .runner import scenario
 from .scenarios import first_boot
@@ -154,8 +155,7 @@ def elect_with_script(lab: Lab, machines: list[Machine]) -> None:
         machine.power_on()
     for machine in others:
         machine.wait_for_boot()
-    script = (lab.profile.folder / lab.profile.name / "cluster.sh").read_text()
-    functions = re.search(r"^# BEGIN node.*?^# END node", script, re.M | re.S)[0]
+    functions = node_functions(lab.profile.folder / lab.profile.name)
     status, said = others[0].run(f"BROKERS='1 2 3' RELEASE={lab.profile.release} bash -euo pipefail -c {shlex.quote(ELECTION.format(functions=functions))}")
     expect(status, 0, f"the election ({said[-500:]})")
     first.power_on()

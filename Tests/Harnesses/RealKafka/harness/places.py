@@ -1,4 +1,5 @@
 """Paths used by the boot tests, inside and outside the checkout."""
+import json
 import os
 import pathlib
 import subprocess
@@ -30,6 +31,16 @@ def released_program(commit):
         sh("git", "-C", clone, "checkout", "-q", commit)
         sh("swift", "build", "--package-path", clone, "--product", program.name)
     return program
+
+
+def node_functions(directory: pathlib.Path) -> str:
+    """The shell functions that the operator sends to every node of a rendered cluster, as NodeFunctions.swift selects them."""
+    uses_zookeeper = json.loads((directory / "operator.json").read_text())["nodeFunctions"]["usesZooKeeper"]
+    names = ["on-node", "node-changes", "placement", "zookeeper-tools", "replica-plan", "first-record", "daily-tools", "restored-data",
+             "access", "grants", "zookeeper" if uses_zookeeper else "controllers"]
+    paths = [checkout / f"Sources/Generator/Bootstrap/Steps/{name}.sh" for name in ("Kafka/kafka", "Security/split-acls")]
+    paths += [checkout / f"Sources/Operate/Operations/OnNode/{name}.sh" for name in names]
+    return "".join(path.read_text() for path in paths)
 
 
 def sh(*command, **options):

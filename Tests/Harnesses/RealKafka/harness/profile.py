@@ -140,8 +140,7 @@ class Profile:
             self.source = folder / "profiles" / f"{name}.yaml"
         self.nodes = self.render(*options)
         if not options:
-            # cluster.sh is not committed, so the rendered one stays.
-            shutil.copytree(checkout / "output" / name, folder / name, ignore=shutil.ignore_patterns("cluster.sh"), dirs_exist_ok=True)
+            shutil.copytree(checkout / "output" / name, folder / name, dirs_exist_ok=True)
             self.nodes = self.read_nodes()
         if is_emulated and len(self.nodes) > 1:
             self.nodes = self.render(*options, *emulation_options(self.nodes[0]), is_new=True)
