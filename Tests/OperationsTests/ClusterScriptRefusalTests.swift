@@ -25,7 +25,7 @@ extension ClusterScriptTests {
     outcome.expectResults([
       "attached elsewhere":
         "cluster.sh: VOLUME is attached to INSTANCE, which is not part of this cluster. Detach it first.",
-      "not created": "cluster.sh: aws ec2 create-snapshot returned an unexpected reply.",
+      "not created": "aws ec2 create-snapshot returned an unexpected reply.",
       "not listed": "cluster.sh: EC2 no longer lists the snapshot SNAPSHOTS, \(consequence)",
       "deleted": "",
     ])

@@ -107,6 +107,13 @@ import Testing
     #expect(changes.map { $0.prefix { $0 != " " } } == ["create-tags", "suspend-processes"])
   }
 
+  @Test mutating func `stop refuses an instance without an EBS data volume`() throws {
+    (fake.options, fake.instances[1].disk, fake.volumes[1].instance) = ([.yes], nil, nil)
+    let (outcome, changes, _) = try run(StopCommand())
+    #expect(outcome.errors.contains("no EBS data volume is attached to i-2, so a stop could erase data."), "\(outcome)")
+    #expect(outcome.status == 1 && changes == [])
+  }
+
   @Test mutating func `an interruption releases the lock, and says how to resume`() throws {
     fake.options = [.yes]
     fake.replies = { if $0.operation == "suspend-processes" { throw Interruption() } else { try Self.reply(to: $0) } }

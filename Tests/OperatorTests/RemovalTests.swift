@@ -39,9 +39,10 @@ import Testing
   @Test(arguments: [
     ("shop", nil, ""), ("billing", nil, "the Terraform state has resources of the cluster billing"),
     ("shop", "gy7n4qFqFUGrh-S7O1QHdA", "the Terraform state belongs to another cluster named shop"),
+    ("", nil, "the Terraform state has only resources that are not part of shop"),
   ])
-  func `delete refuses the Terraform state of another cluster`(name: String, id: String?, expected: String) throws {
-    let address = "module.kafka.aws_autoscaling_group.broker_1"
+  func `delete refuses the Terraform state of anything else`(name: String, id: String?, expected: String) throws {
+    let address = name.isEmpty ? "aws_autoscaling_group.web" : "module.kafka.aws_autoscaling_group.broker_1"
     let tags =
       [["key": "kafka-cluster", "value": name]] + (id.map { [["key": "kafka-cluster-id", "value": $0]] } ?? [])
     let (account, fake) = (try FakeAccount(), FakeCluster())

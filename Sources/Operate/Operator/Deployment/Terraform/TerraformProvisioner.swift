@@ -268,6 +268,17 @@ final class TerraformProvisioner: Provisioner {
       try resources().filter { $0.address.bytewise.contains(type) }.compactMap(\.id)
     }
     try checkOwner(in: draft)
+    // Version 0.1 had no module.
+    guard
+      try addresses.isEmpty
+        || resources().contains(where: {
+          $0.address.bytewise.hasPrefix(Terraform.inModule("")) || $0.tag(Tag.clusterKey) == draft.cluster.name
+        })
+    else {
+      throw Failure(
+        "the Terraform state has only resources that are not part of \(draft.cluster.name), so nothing was deleted. Select its workspace and backend."
+      )
+    }
     let forget: Work = planForgetting(Self.retained, in: draft)
     for zone in try ids(of: "aws_route53_zone") { try draft.checkIsUnshared(ID(zone)) }
     try planDeletion(in: draft) { _ in true }
