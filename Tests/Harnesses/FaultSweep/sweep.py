@@ -178,6 +178,9 @@ class UpgradeSweep(Sweep):
         run = self.runner.run(self.words, position, self.data)
         if violations := self.judge(run) + ([f"exited with status {run.status}: {last_line(run)}"] if run.status else []):
             return Verdict([f"the second run: {text}" for text in violations], [killed, run])
+        # A further run would be a new operation, such as the last step of a CA rotation.
+        if self.scenario.acts_again:
+            return Verdict([], [killed, run])
         key = self.fingerprint(run.end)
         if key not in self.verdicts:
             self.verdicts[key] = self.repeat(run.end)
