@@ -114,7 +114,11 @@ import Testing
   @Test func `a volume that is attached after the approval gets no snapshot, and all volumes are kept`() throws {
     let (draft, machine) = try account.draft()
     let (deletion, execution) = (try DataDeletion(planningIn: draft), try #require(try draft.approve()))
-    account.state.withLock { $0.volumes[1].instance = "i-9" }
+    account.state.withLock {
+      $0.volumes[1].instance = "i-9"
+      // A snapshot would stay pending, and the test would never end.
+      $0.replies = { $0.operation == "create-snapshot" ? .failure("InternalError") : nil }
+    }
     #expect(refusal { try deletion.apply(in: execution) }.contains("these volumes are still attached: vol-2"))
     #expect(!machine.changes.contains { $0.hasPrefix("create-snapshot") || $0.hasPrefix("delete-volume") })
   }

@@ -71,7 +71,10 @@ import YAML
 
   @Test func `gzip user-data decompresses to the launch's complete document`() throws {
     for nodeGroup in try nodeGroups(.gzip) {
-      #expect(gunzipped(nodeGroup.encoded(.gzip)) == nodeGroup.document)
+      let member = nodeGroup.encoded(.gzip)
+      #expect(gunzipped(member) == nodeGroup.document)
+      #expect(gunzipped(member + member) == nodeGroup.document + nodeGroup.document)
+      #expect(gunzipped(member + member.dropLast()) == nil)
     }
   }
 }

@@ -178,8 +178,8 @@ class UpgradeSweep(Sweep):
         run = self.runner.run(self.words, position, self.data)
         if violations := self.judge(run) + ([f"exited with status {run.status}: {last_line(run)}"] if run.status else []):
             return Verdict([f"the second run: {text}" for text in violations], [killed, run])
-        # A further run would be a new operation, such as the last step of a CA rotation.
-        if self.scenario.acts_again:
+        # A further run could be the last step of the CA rotation, which removes the old CA.
+        if "--authority" in self.words:
             return Verdict([], [killed, run])
         key = self.fingerprint(run.end)
         if key not in self.verdicts:

@@ -1,6 +1,8 @@
 import CZlib
 
 /// Decompresses gzip data (RFC 1952); nil if it is invalid or expands to more than 1 MiB.
+///
+/// The data may have several members, as the user-data of a stack has.
 package func gunzipped(_ bytes: [UInt8]) -> [UInt8]? {
   guard bytes.starts(with: [0x1F, 0x8B]) else { return nil }
   var stream = unsafe z_stream()
@@ -16,9 +18,11 @@ package func gunzipped(_ bytes: [UInt8]) -> [UInt8]? {
       unsafe stream.avail_in = UInt32(input.count)
       unsafe stream.next_out = output.baseAddress
       unsafe stream.avail_out = UInt32(output.count)
-      isWhole = unsafe inflate(&stream, Z_FINISH) == Z_STREAM_END
+      repeat {
+        isWhole = unsafe inflateReset(&stream) == Z_OK && inflate(&stream, Z_FINISH) == Z_STREAM_END
+      } while unsafe isWhole && bytes.suffix(Int(stream.avail_in)).starts(with: [0x1F, 0x8B])
     }
-    count = unsafe Int(stream.total_out)
+    count = unsafe output.count - Int(stream.avail_out)
   }
   return isWhole ? output : nil
 }
