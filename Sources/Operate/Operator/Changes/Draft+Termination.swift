@@ -41,10 +41,9 @@ extension Draft {
       disk.volume.map(known.contains) == false
         && (isElsewhere ? disk.deviceName != instance.rootDeviceName : disk.volume == member.disk)
     }
-    // Either listing may be out of date (EC2 API reference, "Eventual consistency").
     let listed: [EBSVolume] = try aws.volumes(disks.compactMap(\.volume))
     return disks.filter { disk in
-      disk.isDeletedOnTermination || listed.contains { $0.id == disk.volume && $0.isDeletedOnTermination }
+      listed.first { $0.id == disk.volume }?.isDeletedOnTermination ?? disk.isDeletedOnTermination
     }.compactMap { disk in disk.volume.map { (disk.deviceName, $0) } }
   }
 }
