@@ -143,7 +143,7 @@ extension ClusterChange {
   }
 
   private static let afterGrowth =
-    "render again, and run `roll` to turn on auto-join, with which a controller that has lost its volume rejoins the quorum by itself"
+    "render again, and run `roll` to turn on auto-join, with which a controller that has lost its volume rejoins the quorum automatically"
 
   private var addingVoters: [Step] {
     [
