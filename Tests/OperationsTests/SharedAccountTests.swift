@@ -109,7 +109,10 @@ func linesInNewAccount(_ script: String) throws -> [String] {
       draw_group; cluster prepare
       cat > lab/replies << 'END'
       if [[ $* = *zones-by-vpc* && $* != *--next-token* ]]; then
-        echo '{"HostedZoneSummaries": [{"Name": "other.test.", "HostedZoneId": "Z1"}], "NextToken": "two"}'
+        case $* in
+          *'--output json') echo '{"HostedZoneSummaries": [{"Name": "other.test.", "HostedZoneId": "Z1"}], "NextToken": "two"}' ;;
+          *) printf 'None\ttwo\n' ;;
+        esac
         exit
       fi
       END
