@@ -4,7 +4,7 @@ import TestSupport
 extension Scratch {
   /// The `operator.json` of a cluster in `output`.
   func description(of cluster: String) throws -> ClusterDescription {
-    try ClusterDescription(json: Array(data("output/\(cluster)/\(ClusterDescription.path)")))
+    try ClusterDescription.decoding(Array(data("output/\(cluster)/\(ClusterDescription.path)")))
   }
 }
 

@@ -14,7 +14,7 @@ import Testing
     #expect(outcome.status == 0, "\(outcome.errors)")
     try scratch.write("client secret\n1 other\n", to: "etc/keys/passwords")
     try scratch.write("", to: "etc/node.env")
-    let script = try ClusterDescription(json: Array(scratch.data("output/shop/operator.json"))).nodeScript
+    let script = try ClusterDescription.decoding(Array(scratch.data("output/shop/operator.json"))).nodeScript
     try scratch.write(script, to: "node.sh")
     let functions = """
       MOUNT=$PWD/data BOOTSTRAP='broker:29094 --command-config /etc/client.properties'

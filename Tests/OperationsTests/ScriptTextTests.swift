@@ -67,7 +67,7 @@ import Testing
     )
     #expect(rendering.status == 0 && rendering.output.isEmpty, "\(rendering)")
     for path in try scratch.read("descriptions").split(separator: "\n").map(String.init) {
-      let script = try ClusterDescription(json: Array(scratch.data(path))).nodeScript
+      let script = try ClusterDescription.decoding(Array(scratch.data(path))).nodeScript
       try scratch.write(script, to: path.replacing("operator.json", with: "node.sh"))
     }
     let outcome = try scratch.shell(

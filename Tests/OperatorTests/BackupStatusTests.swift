@@ -59,7 +59,7 @@ import Testing
     }
     return try FakeCluster().context(
       on: machine,
-      of: ClusterDescription(json: Array(JSONSerialization.data(withJSONObject: cluster)))
+      of: ClusterDescription.decoding(Array(JSONSerialization.data(withJSONObject: cluster)))
     )
   }
 

@@ -167,7 +167,7 @@ import Testing
         .replacing(#""hasShippedName" : false"#, with: #""hasShippedName": \#(row.has("shipped"))"#)
       let context = try FakeCluster().context(
         on: FakeMachine(answer: row.answer),
-        of: try ClusterDescription(json: Array(edited.utf8)),
+        of: try ClusterDescription.decoding(Array(edited.utf8)),
         in: "\(scratch.url.path)/output/shop"
       )
       var records = Records(inventory: try context.inventory(), history: try row.history())

@@ -110,7 +110,7 @@ extension FakeCluster {
     let json = try values.reduce(JSONSerialization.jsonObject(with: Data(description.get().json))) {
       set($1.value, at: $1.key.split(separator: ".")[...], in: $0)
     }
-    return try ClusterDescription(json: Array(JSONSerialization.data(withJSONObject: json)))
+    return try ClusterDescription.decoding(Array(JSONSerialization.data(withJSONObject: json)))
   }
 
   /// Adds a snapshot of each broker's volume, one second apart and in this order, from 03:00 on a day of December 2020.

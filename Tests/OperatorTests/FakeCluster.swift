@@ -60,7 +60,7 @@ struct FakeCluster: NodeAccess {
     let nodes = "{count: 3, host: 'kafka-{id}.shop.internal', zones: [us-east-1a, us-east-1b, us-east-1c]}"
     try scratch.write("cluster: shop\nrelease: 8.3.0\nnodes: \(nodes)\nidentity: volume\n\(keys)\n", to: "c.yaml")
     _ = try scratch.run(["render", "c.yaml"])
-    return try ClusterDescription(json: Array(edit(try scratch.read("output/shop/operator.json")).utf8))
+    return try ClusterDescription.decoding(Array(edit(try scratch.read("output/shop/operator.json")).utf8))
   }
 
   /// Adds the instance `i-ID` with its volume; without a report, it is unreachable.

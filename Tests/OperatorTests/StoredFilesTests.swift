@@ -39,7 +39,7 @@ import Testing
 
   @Test func `a description of format 2 keeps what a deployment needs`() throws {
     try store(format: 2)
-    let lifecycle = try ClusterDescription(json: Array(scratch.data("shop/operator.json"))).lifecycle
+    let lifecycle = try ClusterDescription.decoding(Array(scratch.data("shop/operator.json"))).lifecycle
     #expect(lifecycle.tool == .cloudFormation && lifecycle.stackParameters.contains { $0.kind == .volume })
     #expect(lifecycle.images.count == 1 && lifecycle.stage?.steps.isEmpty == false)
   }

@@ -10,7 +10,7 @@ protocol Command {
 }
 
 /// All that a command acts on and with.
-struct Context: Sendable {
+final class Context: Sendable {
   let cluster: ClusterDescription
   let history: History
   let files: RenderedFiles
@@ -32,6 +32,17 @@ struct Context: Sendable {
   let knownUserData: Memo<ID<Instance>, UserData> = Memo()
   /// All instances of a command get the same AMI, even if a newer one is published meanwhile.
   let latestImages: Memo<String, ID<Image>> = Memo()
+
+  init(
+    cluster: ClusterDescription, history: History, files: RenderedFiles, command: OperatorCommand, options: Set<OperatorCommand.Option>,
+    directory: OutputDirectory, scratch: String, account: String, partition: String, region: String, aws: AWSClient, nodes: any NodeAccess,
+    effects: Effects, console: Console
+  ) {
+    (self.cluster, self.history, self.files, self.directory, self.scratch) = (cluster, history, files, directory, scratch)
+    (self.command, self.options) = (command, options)
+    (self.account, self.partition, self.region) = (account, partition, region)
+    (self.aws, self.nodes, self.effects, self.console) = (aws, nodes, effects, console)
+  }
 
   /// How the user calls `cluster.sh`, for advice.
   var script: String { directory.script }

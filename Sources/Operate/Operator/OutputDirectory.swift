@@ -44,7 +44,7 @@ struct OutputDirectory: Sendable {
       throw Failure("\(file) is missing. Restore it from git, or render the profile as it was last deployed.")
     }
     do throws(ClusterDescription.ReadError) {
-      return try ClusterDescription(json: json)
+      return try ClusterDescription.decoding(json)
     } catch .newerFormat(let format) {
       throw Failure(
         "\(file) has format \(format), which a later version of kafka-cloud-init wrote. Install that version, or a later one."

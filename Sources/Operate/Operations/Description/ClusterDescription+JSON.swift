@@ -15,14 +15,14 @@ extension ClusterDescription {
     let format: Int
   }
 
-  package init(json: [UInt8]) throws(ReadError) {
+  package static func decoding(_ json: [UInt8]) throws(ReadError) -> ClusterDescription {
     let decoder: JSONDecoder = JSONDecoder()
     guard let header: Header = try? decoder.decode(Header.self, from: Data(json)) else { throw .damaged }
     guard header.format <= Self.currentFormat else { throw .newerFormat(header.format) }
-    guard let description: Self = try? decoder.decode(Self.self, from: Data(json)), !description.nodes.isEmpty else {
+    guard let description: ClusterDescription = try? decoder.decode(self, from: Data(json)), !description.nodes.isEmpty else {
       throw .damaged
     }
-    self = description
+    return description
   }
 
   /// Sorted, with one fact on each line, so that git can show and merge a change.

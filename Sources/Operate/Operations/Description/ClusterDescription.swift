@@ -1,6 +1,6 @@
 import Bootstrap
 import Catalog
-import Cluster
+package import Cluster
 import Delivery
 import Diagnostics
 import Services
@@ -9,122 +9,11 @@ import Services
 ///
 /// Commands act on this file and never on the profile, which may have been edited since. A later version must read every earlier
 /// `format`, so add a property only as an optional, or raise the format.
-package struct ClusterDescription: Codable, Sendable {
+///
+/// It is a class, because most of the operator's values hold it, and the code to copy a struct of this size takes minutes to compile.
+package final class ClusterDescription: Codable, Sendable {
   package static let path: String = "operator.json"
   static let currentFormat: Int = 2
-
-  package struct Node: Codable, Sendable {
-    package let broker: Int
-    package let host: String
-    package let zone: String?
-    package let subnet: String?
-    /// The directory of its user-data.
-    package let directory: String
-    /// The name of its launch template and Auto Scaling group, which several nodes may share.
-    package let group: String
-  }
-
-  /// How the instances come to exist.
-  package struct Launch: Codable, Sendable {
-    /// Whether the cluster may have been launched by hand, from files that gave its resources no tags.
-    package let mayLackTags: Bool
-    /// Whether a stack or a Terraform module owns the resources.
-    package let tracksResources: Bool
-    /// Whether the deployment has Auto Scaling groups.
-    package let createsGroups: Bool
-    /// Whether the user creates the one Auto Scaling group.
-    package let needsOwnGroup: Bool
-    /// Whether the resources that no stack or module owns are created with the AWS CLI.
-    package let usesAWSCLI: Bool
-    package let stack: String
-    package let alarms: [String]
-    /// Wildcard patterns for the names of the AMIs that new instances get; empty with a custom AMI.
-    package let imageNames: [String]
-    /// The name of the file to paste, in each node's directory.
-    package let userDataFile: String
-    /// Whether the operating system's cloud-init removes a second base64 encoding.
-    package let decodesUserData: Bool
-  }
-
-  package struct DataVolume: Codable, Sendable {
-    package let device: String
-    package let mount: String
-    /// Whether a booting instance finds and attaches it.
-    package let isClaimed: Bool
-    /// Whether only its tag says which broker an instance is.
-    package let givesIdentity: Bool
-    /// What these files require of its data; see `Cluster.dataRequirements`.
-    package let requirements: String
-    /// Wildcard patterns for the other requirements against which `render` has checked these files.
-    package let checkedRequirements: [String]
-    /// Whether these files continue a growth or a migration, and so can't start a new cluster.
-    package let mustExist: Bool
-    /// The value of the tag by which the backup policy selects it; nil without backups.
-    package let backupTag: String?
-  }
-
-  package struct Network: Codable, Sendable {
-    package let vpc: String?
-    /// The user's own.
-    package let securityGroups: [String]
-    /// Whether the operator creates one, rather than a stack or module.
-    package let createsSecurityGroup: Bool
-  }
-
-  package struct DNS: Codable, Sendable {
-    /// The domain of the host names.
-    package let domain: String?
-    /// Whether other names are likely to be in that domain.
-    package let isDomainShared: Bool
-    /// Whether the cluster has a private hosted zone of its own for the domain.
-    package let hasOwnZone: Bool
-    /// The id of the user's hosted zone.
-    package let existingZone: String?
-    /// Whether the operator writes the DNS records, rather than the nodes.
-    package let isWrittenByOperator: Bool
-  }
-
-  /// The certificate authority (CA) in Parameter Store.
-  package struct Authority: Codable, Sendable {
-    package let parameter: String
-    /// The id, ARN or alias of the KMS key that encrypts it.
-    package let key: String
-  }
-
-  /// What Kafka's topics are compared with.
-  package struct Topics: Codable, Sendable {
-    /// Whether the profile has topics, and so the output directory a file with them.
-    package let areDeclared: Bool
-    /// What the release no longer accepts in a topic that an earlier release created.
-    package let removedSettings: [String]
-    /// Each is `NAME=MINIMUM`.
-    package let minimums: [String]
-  }
-
-  package struct SSH: Codable, Sendable {
-    package let user: String
-    package let usesPublicAddress: Bool
-    /// Whether the security group admits the address from which the cluster was last launched.
-    package let admitsLastOperator: Bool
-  }
-
-  /// One rollout of a change that needs several.
-  package struct Stage: Codable, Sendable {
-    package let number: Int
-    package let name: String
-    /// What it does, as a clause.
-    package let purpose: String
-    package let addsBrokers: Bool
-    package let altersQuorum: Bool
-  }
-
-  /// A fix to the nodes' code that protects data.
-  package struct Fix: Codable, Sendable {
-    /// A word in the code of a node that has the fix.
-    package let marker: String
-    /// What can happen without it, as a clause.
-    package let risk: String
-  }
 
   let format: Int
   package let name: String
@@ -169,6 +58,105 @@ package struct ClusterDescription: Codable, Sendable {
   package let clients: Clients
   package let tunnel: Tunnel?
   package let userInterfaces: [UserInterface]
+
+  /// `subnets` are those of the compose files.
+  package init(
+    of cluster: Cluster,
+    subnets: [String],
+    stage: RenderedStage?,
+    history: EarlierRenders,
+    userDataFile: String
+  ) {
+    format = Self.currentFormat
+    name = cluster.name
+    id = cluster.explicitClusterID?.value
+    account = cluster.account
+    region = cluster.region
+    release = cluster.release.version
+    hasShippedName = Cluster.shippedNames.contains(cluster.name)
+    mechanism = cluster.security?.mechanism.rawValue
+    authority = cluster.security?.parameter.map { Authority(parameter: $0, key: cluster.caKMSKey ?? "alias/aws/ssm") }
+    bundlePath = cluster.bundlePath
+    topics = Topics(of: cluster, stage: stage)
+    costWhileStopped = cluster.monthlyCost.whileStopped.map { "about \($0) USD a month\(cluster.priceCaveat)" }
+    earlierHashes = history.earlierHashes.joined(separator: " ")
+    launchHashes = history.acceptedHashes.filter { $0.part == "launch" }.map { "\($0.broker):\($0.hash)" }.joined(
+      separator: " "
+    )
+    fileHashes = history.acceptedHashes.filter { $0.part != "launch" }.map { "\($0.broker):\($0.part):\($0.hash)" }
+      .joined(separator: " ")
+    deployment = Lifecycle(of: cluster, stage: stage)
+    resources = Resources(of: cluster, subnets: subnets)
+    network = Network(
+      vpc: cluster.network.vpc?.value,
+      securityGroups: cluster.securityGroups,
+      createsSecurityGroup: cluster.createsSecurityGroup && cluster.route.isPasted
+    )
+    dns = DNS(
+      domain: cluster.managedZone ?? (cluster.hostNamesFollowInstances ? nil : cluster.commonDomain?.lowercased()),
+      isDomainShared: cluster.hasSharedDomain,
+      hasOwnZone: cluster.managedZone != nil,
+      existingZone: cluster.existingZoneID,
+      isWrittenByOperator: cluster.scriptWritesDNSRecords
+    )
+    nodes = cluster.nodeGroups.flatMap { group in
+      group.nodes.map {
+        Node(
+          broker: $0.id,
+          host: $0.host,
+          zone: $0.zone?.value,
+          subnet: cluster.subnet(of: $0),
+          directory: group.directoryName,
+          group: group.name
+        )
+      }
+    }
+    launch = Launch(
+      mayLackTags: history.mayBePasted,
+      tracksResources: cluster.route.tracksResources,
+      createsGroups: !cluster.route.isPasted,
+      needsOwnGroup: cluster.route == .pastedSharedGroup,
+      usesAWSCLI: cluster.routes.includeAWSCLI,
+      stack: cluster.stackName,
+      alarms: Alarm.all(of: cluster).map { "\(cluster.stackName)-\($0.name)" },
+      imageNames: Architecture.allCases.map { MachineImage.of(cluster.operatingSystem, $0) }
+        .filter { image in cluster.nodeGroups.contains { $0.imageParameter == image.parameter } }.map(\.nameFilter),
+      userDataFile: userDataFile,
+      decodesUserData: cluster.operatingSystem.decodesBase64UserData
+    )
+    dataVolume = DataVolume(
+      device: cluster.data.device,
+      mount: cluster.data.mount.value,
+      isClaimed: cluster.claimsVolumes,
+      givesIdentity: cluster.hasVolumeIdentity,
+      requirements: cluster.dataRequirements,
+      checkedRequirements: history.predecessors,
+      mustExist: cluster.hasDynamicQuorum || cluster.migration != nil,
+      backupTag: Backup(of: cluster).map { _ in Tag.backup(of: cluster).value }
+    )
+    ssh = SSH(
+      user: cluster.operatingSystem.user,
+      usesPublicAddress: cluster.network.usesPublicAddressForSSH,
+      // Systems Manager can't reach nodes without an IAM role.
+      admitsLastOperator: network.createsSecurityGroup && !cluster.createsIAMRoles
+        && cluster.network.administrators.isEmpty
+    )
+    self.stage = stage.map {
+      Stage(
+        number: $0.number,
+        name: $0.name,
+        purpose: $0.purpose,
+        addsBrokers: $0.change == .growth,
+        altersQuorum: $0.change.altersQuorum
+      )
+    }
+    finalization = cluster.finalizationCommand
+    fixes = NodeFix.dataFixes(of: cluster).map { Fix(marker: $0.marker, risk: $0.risk) }
+    nodeFunctions = NodeFunctions(of: cluster, stage: stage)
+    clients = Clients(of: cluster)
+    tunnel = Tunnel(of: cluster)
+    userInterfaces = cluster.services.compactMap { UserInterface($0, in: cluster) }
+  }
 
   package var lifecycle: Lifecycle { deployment ?? Lifecycle() }
   package var isSecured: Bool { mechanism != nil }

@@ -39,7 +39,7 @@ struct FittingCommit {
     /// Before there was a description, the script had the settings.
     func settings(in commit: String) throws -> (requirements: String?, stage: String?, number: Int?) {
       if let json: [UInt8] = try git("show", "\(commit):./\(ClusterDescription.path)")?.output,
-        let cluster: ClusterDescription = try? ClusterDescription(json: json)
+        let cluster: ClusterDescription = try? ClusterDescription.decoding(json)
       {
         return (cluster.dataVolume.requirements, cluster.stage?.name, cluster.stage?.number)
       }
