@@ -10,6 +10,7 @@ import os
 import socket
 import sys
 import types
+from typing import Any
 
 sys.dont_write_bytecode = True
 import listings  # noqa: E402
@@ -24,14 +25,16 @@ def command_line():
     from awscli import clidriver
 
     # Version 2 has its own botocore, which is known by this name only once awscli is imported.
-    from botocore import waiter
+    from botocore import endpoint, waiter
 
     sys.argv[0] = "aws"
     driver = clidriver.create_clidriver()
     driver._add_aliases = lambda *_: None
-    # The local API changes state at once, so a waiter that has to wait will fail however long it sleeps.
-    waiter.time = types.SimpleNamespace(sleep=lambda _: None)
+    # The local API changes state at once, so a waiter or a retry that has to wait will fail however long it sleeps.
+    waiter.time = endpoint.time = types.SimpleNamespace(sleep=lambda _: None)
+    logging.disable(logging.DEBUG)
     reuse_parsers(driver, clidriver)
+    reuse_operation_parsers(clidriver.ServiceOperation)
     reuse_arguments(driver.session._events, clidriver.ServiceOperation)
     reuse_clients(driver.session)
     reuse_templates()
@@ -51,6 +54,19 @@ def reuse_parsers(driver, clidriver):
         driver._emit_session_event = lambda _: None
 
     driver._emit_session_event = initialize_once
+
+
+def reuse_operation_parsers(operation: Any) -> None:
+    create, add_help, parsers = operation._create_operation_parser, operation._add_help, {}
+
+    def created(self: Any, arguments: dict[str, Any], *rest: Any) -> Any:
+        key = self, tuple((argument, argument.required) for argument in arguments.values())
+        if key not in parsers:
+            parsers[key] = create(self, arguments, *rest)
+            add_help(self, parsers[key])
+        return parsers[key]
+
+    operation._create_operation_parser, operation._add_help = created, lambda *_: None
 
 
 def reuse_arguments(events, operation):

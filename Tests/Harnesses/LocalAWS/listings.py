@@ -12,14 +12,16 @@ from typing import Any
 
 SHARED_ACCOUNT = "123456789012"
 # moto answers these from the account's state alone.
-LISTINGS = re.compile(r"(ec2|autoscaling) describe-|route53 list-|sts get-caller-identity")
+LISTINGS = re.compile(r"(ec2|autoscaling|kms) describe-|(ec2 get-ebs|iam get|kms list|route53 get|route53 list)-|sts get-caller-identity")
 READS = re.compile(rb"(^Action=|&Action=|^\w+[.])(Describe|Get|List)")
 MAX_OUTPUTS = 2_000
 
 
 def note_request(directory: str, account: str, environ: dict[str, Any], body: bytes) -> None:
     """The API calls this once it has executed a request."""
-    if environ["REQUEST_METHOD"] not in ("GET", "HEAD") and not READS.search(environ.get("HTTP_X_AMZ_TARGET", "").encode() or body):
+    target = environ.get("HTTP_X_AMZ_TARGET", "")
+    # Each command takes its lock in Parameter Store, which no listing shows.
+    if environ["REQUEST_METHOD"] not in ("GET", "HEAD") and not target.startswith("AmazonSSM.") and not READS.search(target.encode() or body):
         with open(f"{directory}/{account}", "ab") as file:
             file.write(b".")
 
