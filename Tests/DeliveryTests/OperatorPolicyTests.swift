@@ -76,7 +76,7 @@ import Testing
       denied ec2:TerminateInstances arn:aws:ec2:eu-west-1:\(account):instance/i-1 aws:ResourceTag/kafka-cluster=shop
       denied ec2:CreateTags arn:aws:ec2:\(region):instance/i-1
       denied ec2:DeleteVolume arn:aws:ec2:\(region):volume/vol-1 aws:ResourceTag/kafka-cluster=shop-eu
-      denied ec2:DeleteSnapshot arn:aws:ec2:ap-southeast-2::snapshot/snap-1
+      denied ec2:DeleteSnapshot arn:aws:ec2:ap-southeast-2::snapshot/snap-1 aws:ResourceTag/kafka-cluster=shop
       allowed iam:PutRolePolicy arn:aws:iam::\(account):role/kafka-shop-Broker1Role-A
       denied iam:PutRolePolicy arn:aws:iam::\(account):role/kafka-shop-eu-Broker1Role-A
       denied cloudwatch:DeleteAlarms arn:aws:cloudwatch:\(region):alarm:kafka-shop-eu-broker-1-down

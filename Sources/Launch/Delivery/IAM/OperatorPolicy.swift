@@ -48,7 +48,7 @@ package struct OperatorPolicy: CallerPolicy {
       // Tags decide what the next two statements allow, so other resources must not get them later.
       allow("TagAtCreation", ["ec2:CreateTags"], on: ["*"], if: ["Null": ["ec2:CreateAction": "false"]]),
       allow("Operate", taggedActions, on: taggedARNs, if: hasOwnTag),
-      allow("DeleteData", ["ec2:DeleteSnapshot", "ec2:DeleteVolume"], on: [arn("ec2", "*")], if: hasOwnTag),
+      allow("DeleteData", ["ec2:DeleteVolume"], on: [arn("ec2", "*")], if: hasOwnTag),
       documentsAndImages,
       ownSessions,
       allow(
