@@ -131,7 +131,9 @@ private final class ParameterRecorder: ProcessRunner {
   static func upload(_ bundle: String, of profile: String) throws -> [String: String] {
     let (scratch, recorder, local) = (try Scratch(), ParameterRecorder(), LocalMachine())
     let files = try rendering(profile: "cluster: \(Machine.anyCluster)\n\(profile)").files
-    let cluster = try ClusterDescription.decoding(try #require(files.first { $0.path == ClusterDescription.path }).bytes)
+    let cluster = try ClusterDescription.decoding(
+      try #require(files.first { $0.path == ClusterDescription.path }).bytes
+    )
     try scratch.write(bundle, to: "bundle.sh")
     let directory = OutputDirectory(script: "\(scratch.url.path)/cluster.sh")
     let aws = AWSClient(runner: recorder, environment: [:]) { _ in }

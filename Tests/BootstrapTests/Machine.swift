@@ -62,9 +62,6 @@ final class Machine {
   /// Creates the file system that the step `disk` would.
   static let makeOurs = "mkfs.xfs -qKL kafka-data -m uuid=$uuid $disk"
 
-  /// Puts a file into the file system on `$disk`.
-  static let fill = "m=$(mktemp -d); mount -o nouuid $disk $m; echo data > $m/topic; sync; umount $m; rmdir $m"
-
   /// Mounts a tmpfs as the data volume for one run, which is faster than formatting a disk.
   static let mount = "mkdir /data; mount -t tmpfs volume /data"
 
@@ -279,11 +276,6 @@ final class Machine {
   /// Truncates the disk's file, so that every read beyond an offset is an I/O error, even of cached blocks.
   func breakDisk(_ disk: Disk, from place: String) {
     shell("truncate -s \(place) \(disk.image); blockdev --flushbufs \(disk.device)")
-  }
-
-  /// Creates the checkout of an earlier boot, which is faster than fetching it.
-  func makeCheckout() throws {
-    try write("version: \"2\"\n", to: "/opt/kafka-node/cp-all-in-one/docker-compose.yml")
   }
 
   /// Makes the repository with one commit on the branch 5.3.1-post, and gives the commit.

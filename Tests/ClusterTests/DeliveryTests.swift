@@ -36,8 +36,6 @@ import Testing
     expect(text("route53: {zone_id: Z0123456789}\n"), besides: ["end-of-support", "one-server", "one-copy"])
   }
 
-  private static let example = "`network: {subnets: {eu-west-1b: subnet-0123456789abcdef0}}`"
-
   @Test func `a zone without a subnet gets a warning`() {
     expect(
       head("nodes: {count: 2, host: 'k-{id}.example', zones: [eu-west-1a, «eu-west-1b»]}")

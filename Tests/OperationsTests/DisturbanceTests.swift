@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What can happen on the operator's machine while a command runs, whether the script or the executable runs it.
+/// What can happen on the operator's machine while a command runs.
 @Suite(.waiting, .enabled(if: hasAWS, missingAWS)) struct DisturbanceTests {
   @Test func `a render during a command doesn't disturb it`() throws {
     let outcome = try ClusterScriptTests().run(

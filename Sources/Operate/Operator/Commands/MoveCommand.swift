@@ -12,7 +12,7 @@ struct MoveCommand: ChangingCommand {
   func plan(in draft: Draft) throws -> Work {
     let (context, list): (Context, String) = (draft.context, brokers.joined(by: ","))
     for broker in brokers {
-      let member: Member = try context.onlyMember(of: broker, in: draft.inventory)
+      let member: Member = try draft.member(of: broker)
       let usage: String = try context.output(
         of: .printVolumeUsage,
         on: member,
@@ -24,7 +24,7 @@ struct MoveCommand: ChangingCommand {
         )
       }
     }
-    let keeper: Member = try context.onlyMember(of: brokers[brokers.count - 1], in: draft.inventory)
+    let keeper: Member = try draft.member(of: brokers[brokers.count - 1])
     let resumes: Bool = try !context.output(of: .printSavedMove(to: brokers), on: keeper).isEmpty
     draft.plan.add(
       resumes

@@ -8,7 +8,7 @@ struct RenewCommand: ChangingCommand {
     let (context, brokers): (Context, [Int]) = (draft.context, draft.context.cluster.brokers)
     for broker in brokers {
       draft.plan.add(
-        "Renew the certificates of broker \(broker) on \(try context.onlyMember(of: broker, in: draft.inventory).id), without a restart."
+        "Renew the certificates of broker \(broker) on \(try draft.member(of: broker).id), without a restart."
       )
     }
 
@@ -72,7 +72,7 @@ struct RotateAuthorityCommand: ChangingCommand {
     try store.addEdit(to: &draft.plan)
     for broker in context.cluster.brokers {
       draft.plan.add(
-        "Restart broker \(broker) on \(try context.onlyMember(of: broker, in: draft.inventory).id), unless it has loaded that CA."
+        "Restart broker \(broker) on \(try draft.member(of: broker).id), unless it has loaded that CA."
       )
     }
     for later in Step.allCases.dropFirst(step.rawValue) {

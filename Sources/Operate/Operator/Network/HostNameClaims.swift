@@ -3,13 +3,10 @@ import Operations
 import Text
 
 /// Finds out whose the DNS records of the brokers' host names are.
-struct HostNameClaims {
-  private let situation: Situation
+struct HostNameClaims: Situated {
+  let situation: Situation
   private let zone: ID<HostedZone>
   let records: [DNSRecord]
-
-  private var context: Context { situation.context }
-  private var cluster: ClusterDescription { situation.cluster }
 
   init(in zone: ID<HostedZone>, of situation: Situation) throws {
     (self.situation, self.zone, records) = (situation, zone, try situation.context.aws.records(in: zone))

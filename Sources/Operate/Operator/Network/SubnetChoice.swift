@@ -3,12 +3,9 @@ import Operations
 import Text
 
 /// Chooses the subnets of new instances.
-struct SubnetChoice: Sendable {
-  private let situation: Situation
+struct SubnetChoice: Sendable, Situated {
+  let situation: Situation
   private let offerings: Once<[String: [String]]> = Once()
-
-  private var context: Context { situation.context }
-  private var cluster: ClusterDescription { situation.cluster }
 
   init(in situation: Situation) { self.situation = situation }
 

@@ -3,15 +3,11 @@ import Operations
 import Text
 
 /// Says what the user must do in the EC2 console once a cluster is prepared.
-struct ConsoleSteps {
+struct ConsoleSteps: Situated {
   /// After the changes.
   let situation: Situation
   let securityGroup: ID<SecurityGroup>?
   let zone: ID<HostedZone>?
-
-  private var context: Context { situation.context }
-  private var cluster: ClusterDescription { situation.cluster }
-  private var inventory: Inventory { situation.inventory }
 
   func nextSteps(hasWarnings: Bool) throws -> [String] {
     let missing: [ClusterDescription.Node] = inventory.nodesWithoutInstance

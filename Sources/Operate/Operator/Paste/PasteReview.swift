@@ -7,7 +7,7 @@ import Text
 ///
 /// An instance that can't work is an error. A launch template or group that differs is a warning, because the manual runs `prepare`
 /// during changes.
-struct PasteReview: Sendable {
+struct PasteReview: Sendable, Situated {
   enum Mistake: Sendable, CustomStringConvertible {
     case error(String)
     case warning(String)
@@ -36,9 +36,6 @@ struct PasteReview: Sendable {
   /// The highest that a rendered launch template has.
   let hopLimit: Int
 
-  var context: Context { situation.context }
-  var cluster: ClusterDescription { situation.cluster }
-  var inventory: Inventory { situation.inventory }
   var advice: InstanceAdvice { InstanceAdvice(survey: Survey(of: inventory), context: context) }
 
   init(of situation: Situation, untagged: [UntaggedInstance], securityGroup: ID<SecurityGroup>?) throws {

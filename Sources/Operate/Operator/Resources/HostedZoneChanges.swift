@@ -5,17 +5,13 @@ import Text
 /// Creates or associates the hosted zone of the host names, and reserves them.
 ///
 /// Without a placeholder, resolvers would cache a missing name for up to 15 minutes.
-struct HostedZoneChanges {
-  private let situation: Situation
+struct HostedZoneChanges: Situated {
+  let situation: Situation
   private var domainToCreate: String?
   private var associates: Bool = false
   private var namesToReserve: [String] = []
   /// Nil unless the zone exists.
   private(set) var id: ID<HostedZone>?
-
-  private var context: Context { situation.context }
-  private var cluster: ClusterDescription { situation.cluster }
-  private var network: ClusterNetwork { situation.network }
 
   /// Whether a missing zone is created.
   ///

@@ -7,7 +7,7 @@ import Text
 /// Creates the cluster's security group, and opens its ports.
 ///
 /// It closes none, except SSH from an earlier address of the operator.
-struct SecurityGroupChanges {
+struct SecurityGroupChanges: Situated {
   private typealias Opening = ClusterDescription.Resources.Opening
 
   /// Stands for the id of a group that is only planned.
@@ -16,16 +16,13 @@ struct SecurityGroupChanges {
   /// The description of a rule that admits the operator's own address.
   private static let ownRuleMark: String = "cluster.sh"
 
-  private let situation: Situation
+  let situation: Situation
   private let existing: SecurityGroup?
   /// Their source may be `Opening.nodes`.
   private var additions: [SecurityGroup.Rule] = []
   private var removals: [SecurityGroup.Rule] = []
   /// Nil until the group exists.
   private(set) var id: ID<SecurityGroup>?
-
-  private var context: Context { situation.context }
-  private var cluster: ClusterDescription { situation.cluster }
 
   /// Finds the group; nil if the profile names the user's own.
   ///

@@ -6,11 +6,9 @@ import Text
 /// Refuses rendered files unless the cluster is in their state, or in one that `render` has checked them against.
 ///
 /// The volumes' tag is set before a roll restarts the first broker, and misses changes by hand. So if it doesn't fit, the nodes decide.
-struct RunningStateCheck {
+struct RunningStateCheck: Planning {
   let draft: Draft
 
-  private var context: Context { draft.context }
-  private var cluster: ClusterDescription { context.cluster }
   private var rendered: Requirements { Requirements(cluster.dataVolume.requirements) }
 
   /// The instances of the brokers that the files have.

@@ -6,15 +6,13 @@ import Text
 /// Finds out whether a certificate authority (CA) that doesn't exist has existed before.
 ///
 /// Nodes and clients don't trust a new one.
-struct AuthorityLoss {
+struct AuthorityLoss: Planning {
   /// Data volumes that are younger than this many hours may be from a deployment that still waits for its CA.
   private static let deploymentHours: Int = 2
 
   let parameter: String
   let draft: Draft
 
-  private var context: Context { draft.context }
-  private var inventory: Inventory { draft.inventory }
   private var isLaunched: Bool { draft.classification.state == .launched }
 
   /// Returns whether the brokers certainly had a CA.

@@ -41,7 +41,7 @@ struct AuthorityFile: AuthorityStore {
         "cannot rotate a CA that is stored in a file on each node. Replace the files manually, as described in docs/secure.md."
       )
     }
-    member = try context.onlyMember(of: context.cluster.brokers[0], in: draft.inventory)
+    member = try draft.member(of: context.cluster.brokers[0])
   }
 
   func addEdit(to plan: inout Plan) { plan.add("Overwrite the CA file on the node.") }
