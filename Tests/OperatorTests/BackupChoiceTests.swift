@@ -66,6 +66,44 @@ import Testing
     #expect(refusal { _ = try sources(upTo: "2020-12-02") }.hasPrefix("the backup of 2020-12-02T03:00 does not fit"))
   }
 
+  @Test mutating func `of two final snapshots of a volume, the later one is restored`() throws {
+    fake.addBackup(onDay: "01", stage: "")
+    fake.snapshots.append(.init(id: "snap-later", volume: "vol-2", tags: fake.snapshots[1].tags))
+    #expect(try sources(upTo: "2020-12-01") == ["snap-01-1", "snap-later", "snap-01-3"])
+  }
+
+  /// Version 0.7 is the first whose backups record what they require.
+  @Test(arguments: [
+    ("c4e1a49", "launched"), ("c4e1a49", "growing"), ("b7dfc42", "growing"), ("03a110c", "growing"),
+    ("9abb0e1", "open"),
+  ])
+  mutating func `the printed commands return the directory to an earlier release's files, and reopen their stage`(
+    release: String,
+    cluster: String
+  ) throws {
+    let isStage = cluster == "growing"
+    fake.addBackup(
+      onDay: "01",
+      requiring: "release:8.3/metadata:kraft-combined/security:off/quorum:\(isStage ? "dynamic-1" : "1")"
+    )
+    let account = try FakeAccount(fake, history: "up 1 2 3\nstage 1 done")
+    let old = "\(Scratch.checkout.path)/Tests/Released/\(release)/output/\(cluster)/cluster.sh"
+    _ = try account.scratch.shell(
+      """
+      commit() { git add output && git -c user.name=test -c user.email=test@example.com commit -qm files; }
+      git init -q && cp '\(old)' output/shop && commit
+      echo new | tee output/shop/{cluster.sh,operator.json} && echo 'stage 2 done' >> output/shop/launched-in && commit
+      """
+    )
+    let (draft, machine) = try account.draft()
+    #expect(throws: Failure.self) { try BackupChoice(draft: draft).backup(upTo: "2020-12-01") }
+    let commands = machine.errors.matches(of: #/: ((?:git|sed) .*)/#).map(\.1).joined(separator: "\n")
+    let outcome = try account.scratch.shell(
+      "\(commands)\ncd output/shop && cmp cluster.sh '\(old)' && ls && grep stage launched-in"
+    )
+    #expect(outcome.output == "brokers\ncluster.sh\nlaunched-in\n\(isStage ? "" : "stage 1 done\n")stage 2 done\n")
+  }
+
   @Test mutating func `the snapshots of two volumes for one broker stop a restore`() throws {
     fake.addBackup(onDay: "01")
     fake.snapshots.append(

@@ -85,17 +85,19 @@ import Testing
     #expect(account.state.withLock { $0.volumes.map(\.broker) } == [nil, nil, nil])
   }
 
-  @Test func `a second run reuses only a sound snapshot that was taken after the volume was set aside`() throws {
+  @Test func `a second run waits for the first one's snapshots, and takes them again`() throws {
     let time = "2027-01-04T12:00:00"
     account.state.withLock {
       $0.volumes = (1...3).map { .init(id: "vol-\($0)", restore: "old/\($0)/\(time)") }
       $0.snapshots = [
         .init(id: "snap-1", volume: "vol-1", tags: ["kafka-broker-id": "1", "kafka-final": time]),
-        .init(id: "snap-2", volume: "vol-2", state: "error", tags: ["kafka-broker-id": "2", "kafka-final": time]),
-        .init(id: "snap-3", volume: "vol-3", tags: ["kafka-broker-id": "3", "kafka-final": "2027-01-01T12:00:00"]),
+        .init(id: "snap-of-vol-2", volume: "vol-2", tags: ["kafka-broker-id": "2", "kafka-final": time]),
       ]
     }
-    #expect(try delete().events == Self.calls("create-snapshot", [2, 3]) + ["completed"] + Self.calls("delete-volume"))
+    let events = try delete(through: ["pending", "pending", "completed"]).events
+    #expect(
+      events == ["pending", "completed"] + Self.calls("create-snapshot") + ["completed"] + Self.calls("delete-volume")
+    )
   }
 
   @Test(arguments: [true, false])

@@ -37,7 +37,7 @@ final class FakeAccount: @unchecked Sendable {
     return (try Draft(in: context, needs: Needs(acceptsInterruptedRestore: true, checksFiles: false)), machine)
   }
 
-  @Sendable private func answer(to request: ProcessRequest) throws -> ProcessResult? {
+  @Sendable func answer(to request: ProcessRequest) throws -> ProcessResult? {
     guard let operation = request.operation else { return nil }
     if let reply = try state.withLock({ $0.replies })(request) { return reply }
     return try state.withLock { fake in
@@ -49,10 +49,12 @@ final class FakeAccount: @unchecked Sendable {
           for (_, key, value) in tags { fake.volumes[index].setTag(String(key), to: value.map(String.init)) }
         }
       case "delete-volume": fake.volumes.removeAll { request.arguments.contains($0.id) }
+      case "terminate-instances" where request.arguments.contains("--dry-run"): return .failure("DryRunOperation")
       case "terminate-instances": fake.instances.removeAll { request.arguments.contains($0.id) }
       case "create-snapshot":
         let volume = request.arguments[3]
         let broker = request.arguments.joined().firstMatch(of: #/kafka-broker-id\W+Value\W+(\d+)/#).map { String($0.1) }
+        fake.snapshots.removeAll { $0.id == "snap-of-\(volume)" }
         fake.snapshots.append(
           .init(id: "snap-of-\(volume)", volume: volume, state: "pending", tags: ["kafka-broker-id": broker])
         )
@@ -62,6 +64,11 @@ final class FakeAccount: @unchecked Sendable {
       case "describe-security-groups": return try .json(["SecurityGroups": []])
       case "describe-auto-scaling-groups": return try .json(["AutoScalingGroups": []])
       case "describe-vpcs": return try .json(["Vpcs": [["VpcId": "vpc-1", "CidrBlock": "10.0.0.0/16"]]])
+      case "describe-launch-templates": return try .json(["LaunchTemplates": []])
+      case "describe-launch-template-versions", "describe-stacks": return .failure("It does not exist.")
+      case "get-role": return .failure("An error occurred (NoSuchEntity)")
+      case "get-lifecycle-policies": return try .json(["Policies": []])
+      case "describe-parameters", "get-parameters-by-path": return try .json(["Parameters": []])
       case "list-hosted-zones-by-vpc": return try .json(["HostedZoneSummaries": []])
       default:
         var plain = fake

@@ -153,7 +153,7 @@ struct FakeCluster: NodeAccess {
     ]
   }
 
-  private static func entry(_ volume: Disk) -> [String: Any] {
+  static func entry(_ volume: Disk) -> [String: Any] {
     [
       "VolumeId": volume.id, "State": volume.state, "AvailabilityZone": "us-east-1\(volume.zone)",
       "VolumeType": volume.type, "Size": volume.size, "Iops": volume.iops, "Throughput": 125,

@@ -243,17 +243,25 @@ extension AWSClient {
 
   /// The user-data in base64; empty if the instance has none.
   package func encodedUserData(of instance: ID<Instance>) throws -> String {
-    struct Reply: Decodable {
-      struct Attribute: Decodable {
-        let value: String?
-      }
+    try attribute("userData", of: instance).userData?.value ?? ""
+  }
 
-      let userData: Attribute?
+  package func hasTerminationProtection(_ instance: ID<Instance>) throws -> Bool {
+    try attribute("disableApiTermination", of: instance).disableApiTermination?.value == true
+  }
+
+  /// Only the requested attribute has a value.
+  private struct Attributes: Decodable {
+    struct Attribute<Value: Decodable>: Decodable {
+      let value: Value?
     }
-    let reply: Reply = try call([
-      "ec2", "describe-instance-attribute", "--instance-id", "\(instance)", "--attribute", "userData",
-    ])
-    return reply.userData?.value ?? ""
+
+    let userData: Attribute<String>?
+    let disableApiTermination: Attribute<Bool>?
+  }
+
+  private func attribute(_ name: String, of instance: ID<Instance>) throws -> Attributes {
+    try call(["ec2", "describe-instance-attribute", "--instance-id", "\(instance)", "--attribute", name])
   }
 
   /// The end of the serial console's output.

@@ -66,20 +66,6 @@ extension AWSClient {
     return error
   }
 
-  package func hasTerminationProtection(_ instance: ID<Instance>) throws -> Bool {
-    struct Reply: Decodable {
-      struct Attribute: Decodable {
-        let value: Bool?
-      }
-
-      let disableApiTermination: Attribute?
-    }
-    let reply: Reply = try call([
-      "ec2", "describe-instance-attribute", "--instance-id", "\(instance)", "--attribute", "disableApiTermination",
-    ])
-    return reply.disableApiTermination?.value == true
-  }
-
   /// Throws unless EC2 would terminate these instances.
   package func checkCanTerminate(_ instances: [ID<Instance>]) throws {
     try ignoring("DryRunOperation") {

@@ -14,7 +14,7 @@ package struct EBSVolume: Decodable, Sendable, Tagged {
     case id = "volumeID"
     case zone = "availabilityZone"
     case type = "volumeType"
-    case state, createTime, tags, attachments, size, iops, throughput
+    case state, createTime, tags, attachments, size, iops, throughput, kmsKeyID
   }
 
   package let id: ID<EBSVolume>
@@ -27,6 +27,7 @@ package struct EBSVolume: Decodable, Sendable, Tagged {
   package let iops: Int?
   /// In MiB/s.
   package let throughput: Int?
+  package let kmsKeyID: ID<KMSKey>?
   package let tags: Tags?
   private let attachments: [Attachment]?
 
@@ -66,6 +67,7 @@ package struct Snapshot: Decodable, Sendable, Tagged {
   package let volumeID: ID<EBSVolume>
   /// In GiB.
   package let volumeSize: Int?
+  package let kmsKeyID: ID<KMSKey>?
   package let tags: Tags?
 }
 
@@ -78,6 +80,8 @@ extension AWSClient {
   package func volumes(_ ids: [ID<EBSVolume>]) throws -> [EBSVolume] {
     ids.isEmpty ? [] : try volumes(matching: filter("volume-id", ids))
   }
+
+  package func encryptedVolumes() throws -> [EBSVolume] { try volumes(matching: filter("encrypted", ["true"])) }
 
   private func volumes(matching filter: String) throws -> [EBSVolume] {
     struct Reply: Decodable {
@@ -160,12 +164,16 @@ extension AWSClient {
 
   /// The account's own snapshots with a tag.
   package func snapshots(tagged tag: (key: String, value: String)) throws -> [Snapshot] {
+    try snapshots(matching: filter("tag:\(tag.key)", [tag.value]))
+  }
+
+  package func encryptedSnapshots() throws -> [Snapshot] { try snapshots(matching: filter("encrypted", ["true"])) }
+
+  private func snapshots(matching filter: String) throws -> [Snapshot] {
     struct Reply: Decodable {
       let snapshots: [Snapshot]
     }
-    let reply: Reply = try call([
-      "ec2", "describe-snapshots", "--owner-ids", "self", "--filters", filter("tag:\(tag.key)", [tag.value]),
-    ])
+    let reply: Reply = try call(["ec2", "describe-snapshots", "--owner-ids", "self", "--filters", filter])
     return reply.snapshots
   }
 }

@@ -10,9 +10,23 @@ package struct TrackedResource: Sendable {
 
   package var id: String? { values["id"]?.text }
 
-  /// An Auto Scaling group has `tag` blocks, and other resources have the map `tags` (the AWS provider's documentation).
+  /// Its ARN, if that names another account or region.
+  ///
+  /// The form is `arn:PARTITION:SERVICE:REGION:ACCOUNT:RESOURCE`, and both can be empty (IAM user guide, "Identify AWS resources with
+  /// Amazon Resource Names").
+  package func foreignARN(forAccount account: String, region: String) -> String? {
+    guard let arn: String = values["arn"]?.text else { return nil }
+    let fields: [Substring] = arn.bytewise.split(separator: ":", omittingEmptySubsequences: false)
+    return zip(fields.dropFirst(3), [region, account]).contains { !$0.isEmpty && $0 != $1 } ? arn : nil
+  }
+
+  /// Its own tag, or else the one that it gives its instances.
+  ///
+  /// An Auto Scaling group has `tag` blocks, a launch template `tag_specifications`, and all others the map `tags` (the AWS provider's
+  /// documentation).
   package func tag(_ key: String) -> String? {
     values["tags", key]?.text ?? values["tag"]?.items.first { $0["key"]?.text == key }?["value"]?.text
+      ?? values["tag_specifications"]?.items.compactMap { $0["tags", key]?.text }.first
   }
 }
 

@@ -34,11 +34,24 @@ final class Context: Sendable {
   let latestImages: Memo<String, ID<Image>> = Memo()
 
   init(
-    cluster: ClusterDescription, history: History, files: RenderedFiles, command: OperatorCommand, options: Set<OperatorCommand.Option>,
-    directory: OutputDirectory, scratch: String, account: String, partition: String, region: String, aws: AWSClient, nodes: any NodeAccess,
-    effects: Effects, console: Console
+    cluster: ClusterDescription,
+    history: History,
+    files: RenderedFiles,
+    command: OperatorCommand,
+    options: Set<OperatorCommand.Option>,
+    directory: OutputDirectory,
+    scratch: String,
+    account: String,
+    partition: String,
+    region: String,
+    aws: AWSClient,
+    nodes: any NodeAccess,
+    effects: Effects,
+    console: Console
   ) {
-    (self.cluster, self.history, self.files, self.directory, self.scratch) = (cluster, history, files, directory, scratch)
+    (self.cluster, self.history, self.files, self.directory, self.scratch) = (
+      cluster, history, files, directory, scratch
+    )
     (self.command, self.options) = (command, options)
     (self.account, self.partition, self.region) = (account, partition, region)
     (self.aws, self.nodes, self.effects, self.console) = (aws, nodes, effects, console)

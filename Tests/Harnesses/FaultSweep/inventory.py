@@ -136,8 +136,8 @@ def describe(inventory: Inventory, start: Inventory, with_history: bool = False)
             facts = {key: value for key, value in resource.items() if with_history or not key.startswith("_")}
             lines.append(f"{kind} {name} {json.dumps(facts, sort_keys=True, default=str)}")
     lines = masked("\n".join(lines), start).splitlines()
-    # The snapshots of a stage must be of one instant, so a second run takes all of them again if one is missing.
-    repeatable = set() if with_history else {line for line in lines if '"kafka-stage"' in line}
+    # A second run takes snapshots again: those of a stage must be of one instant, and the final ones must have the last write.
+    repeatable = set() if with_history else {line for line in lines if '"kafka-final"' in line}
     return sorted([*repeatable, *(line for line in lines if line not in repeatable)])
 
 

@@ -25,6 +25,7 @@ def install() -> None:
     InstanceResponse.describe_replace_root_volume_tasks = describe_replace_root_volume_tasks
     ElasticBlockStore.describe_volume_status = describe_volume_status
     ElasticBlockStore.enable_volume_io = enable_volume_io
+    ElasticBlockStore.get_ebs_default_kms_key_id = get_ebs_default_kms_key_id
 
 
 def storing_maintenance_policy(call: Callable) -> Callable:
@@ -92,6 +93,11 @@ def describe_volume_status(self: ElasticBlockStore) -> ActionResult:
 def enable_volume_io(self: ElasticBlockStore) -> ActionResult:
     self.ec2_backend.get_volume(self._get_param("VolumeId"))
     return ActionResult({})
+
+
+def get_ebs_default_kms_key_id(_: ElasticBlockStore) -> ActionResult:
+    """Until it is changed, the default is the AWS managed key (EC2 API reference, ModifyEbsDefaultKmsKeyId)."""
+    return ActionResult({"KmsKeyId": "alias/aws/ebs"})
 
 
 class StackAlarm(CloudFormationModel):

@@ -15,6 +15,7 @@ def install() -> None:
     separate_template_tags()
     tag_keys()
     report_delete_on_termination()
+    name_root_device()
     keep_security_group_ids()
     reject_removed_role()
     prefix_zone_ids()
@@ -298,6 +299,23 @@ def report_delete_on_termination() -> None:
         return attachment.device == "/dev/sdf" and getattr(mapping, "delete_on_termination", False) is True
 
     VolumeAttachment.delete_on_termination = property(is_set)
+
+
+def name_root_device() -> None:
+    """Amazon Linux has its root volume at /dev/xvda (EC2 user guide, "Device names on Linux instances"); moto adds another at /dev/sda1."""
+    from moto.ec2.models.instances import Instance
+
+    add = Instance.add_block_device
+
+    def added(self, size, device_path, *arguments, **options):
+        if device_path == "/dev/xvda":
+            self.root_device_name = device_path
+            if default := self.block_device_mapping.get("/dev/sda1"):
+                self.ec2_backend.detach_volume(default.volume_id, self.id, "/dev/sda1")
+                self.ec2_backend.delete_volume(default.volume_id)
+        add(self, size, device_path, *arguments, **options)
+
+    Instance.add_block_device = added
 
 
 def keep_security_group_ids():

@@ -19,7 +19,8 @@ extension ClusterDescription {
     let decoder: JSONDecoder = JSONDecoder()
     guard let header: Header = try? decoder.decode(Header.self, from: Data(json)) else { throw .damaged }
     guard header.format <= Self.currentFormat else { throw .newerFormat(header.format) }
-    guard let description: ClusterDescription = try? decoder.decode(self, from: Data(json)), !description.nodes.isEmpty else {
+    guard let description: ClusterDescription = try? decoder.decode(self, from: Data(json)), !description.nodes.isEmpty
+    else {
       throw .damaged
     }
     return description

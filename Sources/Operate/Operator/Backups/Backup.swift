@@ -61,7 +61,8 @@ struct Backup {
   static func all(snapshots: [Snapshot], inventory: Inventory) -> [Backup] {
     let cluster: ClusterDescription = inventory.cluster
     let own: [Snapshot] = snapshots.filter { cluster.hasSameID(as: $0) && $0.state == .completed }
-    let finals: [Part] = own.compactMap { snapshot in
+    // A repeated `delete` takes a volume's snapshot again, and a restore uses the first part of each broker.
+    let finals: [Part] = own.sorted { $0.startTime > $1.startTime }.compactMap { snapshot in
       snapshot.finalTime.flatMap { Part(snapshot, kind: .final, of: $0) }
     }
     let parts: [Part] = setAsideParts(in: inventory) + finals + dailyParts(of: own)

@@ -49,7 +49,7 @@ struct DataDeletion {
     }
   }
 
-  /// Hides the volumes from the nodes first: their data then can't change, so another run can reuse the snapshots.
+  /// Hides the volumes from the nodes first, so that none claims one after its snapshot.
   func apply(in execution: Execution) throws {
     try execution.waitUntilListed(inUse, among: \.dataVolumeIDs)
     try execution.setAside(inUse + withheld, at: time)
@@ -87,13 +87,17 @@ struct DataDeletion {
     }
   }
 
-  /// Returns only when every volume has a completed snapshot, except those that EBS reports as lost.
+  /// Returns only when every volume has a completed snapshot from this run, except those that EBS reports as lost.
+  ///
+  /// Somebody may have written to a volume since an interrupted run. A further snapshot is incremental, so it is fast and costs little.
   private func takeFinalSnapshots(in execution: Execution) throws {
-    let existing: [Snapshot] = try execution.context.snapshots().filter { [.pending, .completed].contains($0.state) }
-    let snapshots: [ID<Snapshot>] = try volumes.filter { $0.data.volume.state != .error }.map { data, time in
-      try existing.first { $0.volumeID == data.volume.id && $0.finalTime == time }?.snapshotID
-        ?? execution.startSnapshot(of: data, at: time)
+    let usable: [(data: Inventory.DataVolume, time: String)] = volumes.filter { $0.data.volume.state != .error }
+    // An st1 or sc1 volume can have only one pending snapshot (Amazon EBS user guide, "Quotas for Amazon EBS").
+    let pending: [Snapshot] = try execution.context.snapshots().filter { snapshot in
+      snapshot.state == .pending && usable.contains { $0.data.volume.id == snapshot.volumeID }
     }
+    try execution.waitForSnapshots(pending.map(\.snapshotID), orElse: "no volume was deleted")
+    let snapshots: [ID<Snapshot>] = try usable.map { try execution.startSnapshot(of: $0.data, at: $0.time) }
     try execution.waitForSnapshots(snapshots, orElse: "no volume was deleted")
   }
 }

@@ -3,15 +3,25 @@ import Operations
 import Platform
 
 extension Draft {
+  typealias Attachment = (device: String, volume: ID<EBSVolume>)
+
   /// Allows terminating these instances, unless that would delete a data volume that the user wants to keep.
   func planTermination(of members: [Member], _ sentence: String) throws {
     plan.allow(.terminate, on: members.map(\.id), sentence)
-    try members.forEach(checkVolumeOutlives)
+    for member in members {
+      for (device, volume) in try checkVolumeOutlives(member) {
+        plan.add("DELETE \(volume) at \(device), which is not a data volume: EC2 deletes it with \(member.id).")
+      }
+    }
   }
 
-  /// The inventory omits a volume that EC2 deletes with its instance.
-  func checkVolumeOutlives(_ member: Member) throws {
-    let endangered: [(device: String, volume: ID<EBSVolume>)] = try dataDisksDeleted(with: member)
+  /// Returns the other volumes that EC2 deletes with the instance.
+  ///
+  /// The inventory omits all such volumes.
+  @discardableResult
+  func checkVolumeOutlives(_ member: Member) throws -> [Attachment] {
+    let deleted: [Attachment] = try disksDeleted(with: member)
+    let endangered: [Attachment] = deleted.filter { mayHoldData($0.volume, of: member) }
     for (device, volume) in endangered {
       guard context.options.contains(.noSnapshot) else {
         let advice: InstanceAdvice = InstanceAdvice(survey: Survey(of: inventory), context: context)
@@ -29,22 +39,25 @@ extension Draft {
     {
       plan.add("No data volume was found for broker \(broker). Its data may be deleted with the instance.")
     }
+    return deleted.filter { !mayHoldData($0.volume, of: member) }
   }
 
-  private func dataDisksDeleted(with member: Member) throws -> [(device: String, volume: ID<EBSVolume>)] {
-    let (instance, known): (Instance, [ID<EBSVolume>]) = (member.instance, inventory.volumeIDs)
-    // A node formats any unused volume, so without one at the profile's device, the data can be on each but the root volume.
-    let isElsewhere: Bool =
-      member.disk == nil && instance.rootDeviceName != nil
-      && !instance.disks.contains { $0.volume.map(known.contains) == true }
-    let disks: [Instance.Disk] = instance.disks.filter { disk in
-      disk.volume.map(known.contains) == false
-        && (isElsewhere ? disk.deviceName != instance.rootDeviceName : disk.volume == member.disk)
+  /// All but the root volume (EC2 API reference, Instance: RootDeviceName).
+  ///
+  /// The instance and the volume both report the flag, and either can be out of date (EC2 API reference, "Eventual consistency").
+  private func disksDeleted(with member: Member) throws -> [Attachment] {
+    let disks: [Instance.Disk] = member.instance.disks.filter { $0.deviceName != member.instance.rootDeviceName }
+    let unknown: [ID<EBSVolume>] = disks.compactMap(\.volume).filter { !inventory.volumeIDs.contains($0) }
+    let flagged: [ID<EBSVolume>] = try aws.volumes(unknown).filter(\.isDeletedOnTermination).map(\.id)
+    return disks.compactMap { disk in
+      disk.volume.flatMap { disk.isDeletedOnTermination || flagged.contains($0) ? (disk.deviceName, $0) : nil }
     }
-    let listed: [EBSVolume] = try aws.volumes(disks.compactMap(\.volume))
-    return disks.filter { disk in
-      listed.first { $0.id == disk.volume }?.isDeletedOnTermination ?? disk.isDeletedOnTermination
-    }.compactMap { disk in disk.volume.map { (disk.deviceName, $0) } }
+  }
+
+  /// A node formats any unused volume, so without a data volume and one at the profile's device, the data can be on each.
+  private func mayHoldData(_ volume: ID<EBSVolume>, of member: Member) -> Bool {
+    let known: [ID<EBSVolume>] = member.instance.disks.compactMap(\.volume).filter(inventory.volumeIDs.contains)
+    return volume == member.disk || known.contains(volume) || (member.disk == nil && known.isEmpty)
   }
 }
 

@@ -106,8 +106,13 @@ final class Draft: Situated {
       records.runsInOtherNetwork
       ? "are not in \(records.recordedNetwork.joined(separator: " or ")), as launched-in says"
       : "do not have the host names \(cluster.nodes.map(\.host).joined(separator: " "))"
+    doubtOwnership(because: "Its instances \(inventory.members.map(\.id).joined(by: " ")) \(difference)")
+  }
+
+  /// Asks whose cluster it is, which no option answers.
+  func doubtOwnership(because reason: String) {
     plan.add(
-      "Warning: this may be ANOTHER TEAM'S cluster named \(cluster.name). Its instances \(inventory.members.map(\.id).joined(by: " ")) \(difference). "
+      "Warning: this may be ANOTHER TEAM'S cluster named \(cluster.name). \(reason). "
         + "If it is yours, use the directory from which it was last launched. If that is this one, confirm it, which also allows delete --yes: "
         + "\(Self.command(printing: records.confirmation)) >> \(historyPath)"
     )

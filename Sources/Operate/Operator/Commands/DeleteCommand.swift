@@ -41,7 +41,8 @@ struct DeleteCommand: ChangingCommand {
       )
     }
     guard isKnown || !draft.plan.names(for: .delete).isEmpty else { throw nothing }
-    draft.plan.ask("Type the cluster's name to confirm:", requiring: draft.cluster.name)
+    checkOwnsVolumes(in: draft)
+    draft.plan.ask("\(fateOfData(in: context)) Type the cluster's name to confirm:", requiring: draft.cluster.name)
 
     return { execution in
       // Any instance outside the deleted groups would block the deletion of the security group.
@@ -63,6 +64,26 @@ struct DeleteCommand: ChangingCommand {
       }
       try report(in: execution)
     }
+  }
+
+  private func fateOfData(in context: Context) -> String {
+    if context.options.contains(.noSnapshot) { return "This DELETES THE DATA, without a snapshot." }
+    if context.options.contains(.andData) { return "This keeps only snapshots of the data volumes." }
+    return "This deletes the instances with their other disks, and keeps the data volumes."
+  }
+
+  /// Without a cluster id, only the ids of its resources tell this cluster from a later one with the same profile.
+  ///
+  /// A mistake can be undone unless the volumes get no snapshot.
+  private func checkOwnsVolumes(in draft: Draft) {
+    let (records, volumes): (Records, [ID<EBSVolume>]) = (draft.records, draft.inventory.volumeIDs)
+    guard draft.cluster.id == nil, draft.context.options.contains(.noSnapshot), !volumes.isEmpty else { return }
+    let isRecorded: Bool = volumes.contains { records.hasRecorded(.volume, $0) || records.hasRecorded(.confirmed, $0) }
+    guard isRecorded || records.hasPreparedSecurityGroup else {
+      return draft.doubtOwnership(because: "This directory has not recorded its volumes \(volumes.joined(by: " "))")
+    }
+    // An interruption may leave only the others.
+    draft.remember(records.confirmation)
   }
 
   /// Only instances with the cluster's tags are terminated, so others would keep running.
@@ -193,7 +214,9 @@ struct DeleteCommand: ChangingCommand {
     // The cluster is deleted, whether or not they can be listed.
     guard let kept: [Snapshot] = try Lookup(context.snapshots).value, !kept.isEmpty else { return }
     if !keepsVolumes { console.log("The snapshots are now the only copy of the data.") }
-    console.log("The cluster's snapshots are kept and still billed. \(script) restore lists them. To delete them, run:")
+    console.log(
+      "The cluster's snapshots are kept and still billed. \(script) restore lists them. To delete them, an administrator must run:"
+    )
     console.log(
       "  echo \(kept.map(\.snapshotID).joined(by: " ")) | xargs -n 1 aws ec2 delete-snapshot --region \(context.region) --snapshot-id"
     )

@@ -38,6 +38,7 @@ struct LaunchCommand: ChangingCommand {
         try execution.updateDNS()
       }
       try deployer.verify(in: execution)
+      try rememberVolumes(besides: draft.inventory.volumeIDs, in: execution)
       let waits: Bool = !execution.context.options.contains(.noWait)
       if waits { try waitForBrokers(new: missing, after: lost, in: execution) }
       try deployer.provisioner.finish(in: execution)
@@ -57,6 +58,13 @@ struct LaunchCommand: ChangingCommand {
     try deployer.createBlankVolumes(for: lost.held, in: execution)
     (deployer.request.held, deployer.whileDeploying) = ([], { _ in })
     try deployer.apply(launching: brokers, in: execution)
+  }
+
+  /// Without a cluster id, the volumes that it has created prove to `delete` that the cluster is this directory's.
+  private func rememberVolumes(besides earlier: [ID<EBSVolume>], in execution: Execution) throws {
+    guard execution.cluster.id == nil else { return }
+    let created: [ID<EBSVolume>] = execution.inventory.volumeIDs.filter { !earlier.contains($0) }
+    try execution.remember(created.map { execution.records.fact(.volume, $0) })
   }
 
   private func waitForBrokers(new: [Int], after lost: LostVolumes?, in execution: Execution) throws {

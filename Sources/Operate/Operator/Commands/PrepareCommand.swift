@@ -79,7 +79,9 @@ private struct Preparation {
     let checks: LaunchChecks = LaunchChecks(draft: draft, untagged: untagged)
     lostVolumes = try checks.run(forBlankVolumes: createsVolumes || draft.classification.state == .new)
     try draft.checkDataVolumes()
-    if !draft.cluster.dataVolume.isClaimed { try draft.inventory.running.forEach(draft.checkVolumeOutlives) }
+    for member in draft.inventory.running where !draft.cluster.dataVolume.isClaimed {
+      try draft.checkVolumeOutlives(member)
+    }
     let authority: AuthorityChanges? = try AuthorityChanges(forInstancesIn: draft)
     try authority?.planEncryption(in: draft)
     prerequisites = try Prerequisites(

@@ -17,7 +17,6 @@ extension Execution {
         in: zone,
         tags: [(Tag.brokerKey, "\(node.broker)"), (Tag.backupKey, cluster.dataVolume.backupTag)]
       )
-      if classification.state != .launched { try remember([records.fact(.volume, volume)]) }
       created.append(volume)
     }
     // Until EC2 lists them, another run would create more.
@@ -32,7 +31,7 @@ extension Execution {
     tags: [(key: String, value: String?)]
   ) throws -> ID<EBSVolume> {
     let wanted: ClusterDescription.Resources.Volume = cluster.resources.dataVolume
-    return try aws.createVolume(
+    let volume: ID<EBSVolume> = try aws.createVolume(
       in: zone,
       from: snapshot?.id,
       settings: wanted.settings(minSize: snapshot?.size ?? 0),
@@ -40,6 +39,9 @@ extension Execution {
       key: wanted.key,
       tags: cluster.tags(after: [(Tag.nameKey, node.host)] + tags)
     )
+    // Before the launch, or without a cluster id, that proves whose it is.
+    if classification.state != .launched || cluster.id == nil { try remember([records.fact(.volume, volume)]) }
+    return volume
   }
 
   /// New volumes and tags appear with a delay (EC2 API reference, "Eventual consistency").

@@ -53,12 +53,7 @@ struct AuthorityRemoval: Planning {
     guard try isOwn(key) else {
       return draft.plan.add("Keep the KMS key \(key), which is not known to belong to this cluster.")
     }
-    // The security.kms_key of another cluster can name this key or its alias.
-    let names: [String] = [key.description.bytewise.split(separator: ":key/").suffix(1).joined(), cluster.keyAlias]
-    func isKey(_ name: String?) -> Bool { names.contains { name?.bytewise.hasSuffix($0) == true } }
-    let others: [String] =
-      try aws.secrets().filter { !parameters.contains($0.name) && isKey($0.keyID?.description) }.map(\.name)
-      + (isKey(cluster.resources.dataVolume.key?.description) ? ["the data volumes and their snapshots"] : [])
+    let others: [String] = try users(of: key)
     guard others.isEmpty else {
       return draft.plan.add("Keep the KMS key \(key), which also encrypts \(others.joined(by: " ")).")
     }
@@ -68,6 +63,17 @@ struct AuthorityRemoval: Planning {
       "Schedule the KMS key \(key) for deletion in 30 days. It becomes unusable at once."
     )
     keys.append(key)
+  }
+
+  /// What else Parameter Store and EBS encrypt with the key.
+  private func users(of key: ID<KMSKey>) throws -> [String] {
+    // They can name it by its id, its ARN or its alias.
+    let names: [String] = [key.description.bytewise.split(separator: ":key/").suffix(1).joined(), cluster.keyAlias]
+    func isKey(_ other: ID<KMSKey>?) -> Bool { names.contains { other?.description.bytewise.hasSuffix($0) == true } }
+    let secrets: [String] = try aws.secrets().filter { !parameters.contains($0.name) && isKey($0.keyID) }.map(\.name)
+    let volumes: [String] = try aws.encryptedVolumes().filter { isKey($0.kmsKeyID) }.map(\.id.description)
+    let snapshots: [String] = try aws.encryptedSnapshots().filter { isKey($0.kmsKeyID) }.map(\.snapshotID.description)
+    return try secrets + volumes + snapshots + (isKey(aws.defaultEBSKey()) ? ["new EBS volumes by default"] : [])
   }
 
   /// Deletes the parameter last, because another run needs it to find the KMS key.

@@ -43,17 +43,24 @@ final class TerraformProvisioner: Provisioner {
 
   /// A wrong workspace or backend key selects the state of another cluster.
   private func checkOwner(in draft: Draft) throws {
-    func values(ofTag key: String) throws -> [String] {
-      try resources().filter { $0.address.bytewise.hasPrefix(Terraform.inModule("")) }.compactMap { $0.tag(key) }
-    }
-    let names: [String] = try values(ofTag: Tag.clusterKey)
-    if let other: String = names.first(where: { $0 != draft.cluster.name }) {
+    let module: [TrackedResource] = try resources().filter { $0.address.bytewise.hasPrefix(Terraform.inModule("")) }
+    if let other: String = module.compactMap({ $0.tag(Tag.clusterKey) }).first(where: { $0 != draft.cluster.name }) {
       throw Failure(
         "the Terraform state has resources of the cluster \(other), so nothing was changed. Select the workspace and backend of \(draft.cluster.name)."
       )
     }
-    let ids: [String] = try values(ofTag: Tag.clusterIDKey)
-    if !ids.isEmpty { try draft.checkOwner(of: "the Terraform state", withIDs: ids) }
+    let ids: [String] = module.compactMap { $0.tag(Tag.clusterIDKey) }
+    if !ids.isEmpty || module.contains(where: { $0.address.bytewise.contains(Self.groupType) }) {
+      try draft.checkOwner(of: "the Terraform state", withIDs: ids)
+    }
+    // The same profile can be deployed in several places. Version 0.1 had no module.
+    let own: [TrackedResource] = try module + resources().filter { $0.tag(Tag.clusterKey) == draft.cluster.name }
+    if let arn: String = own.compactMap({ $0.foreignARN(forAccount: context.account, region: context.region) }).first {
+      throw Failure(
+        "the Terraform state has \(arn), which is in another account or region, so nothing was changed. "
+          + "Select the workspace and backend for account \(context.account), \(context.region)."
+      )
+    }
   }
 
   /// The address, with its id if the state has one.
