@@ -27,14 +27,15 @@ final class FakeAccount: @unchecked Sendable {
   func draft(
     of cluster: ClusterDescription? = nil,
     options: Set<OperatorCommand.Option> = [],
-    typing answers: [String] = []
+    typing answers: [String] = [],
+    needs: Needs = Needs(acceptsInterruptedRestore: true, checksFiles: false)
   ) throws -> (draft: Draft, machine: FakeMachine) {
     var fake = state.withLock { $0 }
     fake.options = options
     let machine = FakeMachine(answer: answer)
     machine.type(answers)
     let context = try fake.context(on: machine, of: cluster, in: "\(scratch.url.path)/output/shop")
-    return (try Draft(in: context, needs: Needs(acceptsInterruptedRestore: true, checksFiles: false)), machine)
+    return (try Draft(in: context, needs: needs), machine)
   }
 
   @Sendable func answer(to request: ProcessRequest) throws -> ProcessResult? {

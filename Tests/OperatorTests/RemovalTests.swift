@@ -85,7 +85,11 @@ import Testing
   }
 
   private func planDeletion(in account: FakeAccount, options: Set<OperatorCommand.Option>) throws -> Draft {
-    let draft = try account.draft(of: FakeCluster.describe("delivery: [launch-template]"), options: options).draft
+    let draft = try account.draft(
+      of: FakeCluster.describe("delivery: [launch-template]"),
+      options: options,
+      needs: DeleteCommand().needs
+    ).draft
     _ = try DeleteCommand().plan(in: draft)
     return draft
   }
@@ -104,6 +108,21 @@ import Testing
     #expect(
       message == (record.hasSuffix("vol-2") ? "" : "cancelled. No option answers this question; to confirm, type y.")
     )
+  }
+
+  @Test(arguments: [true, false])
+  func `without an id, delete adopts neither volumes that look unused nor instances without listed volumes`(
+    isRunning: Bool
+  ) throws {
+    var fake = FakeCluster.running
+    fake.volumes = []
+    if !isRunning {
+      fake = FakeCluster(volumes: (1...3).map { (id: Int) in .init(id: "vol-\(id)", broker: id, state: "available") })
+    }
+    let account = try FakeAccount(fake, history: "resource shop history complete")
+    #expect(refusal { _ = try planDeletion(in: account, options: [.yes]).approve() } == "")
+    let message = refusal { _ = try planDeletion(in: account, options: [.yes, .andData, .noSnapshot]).approve() }
+    #expect(message == "cancelled. No option answers this question; to confirm, type y.")
   }
 
   @Test func `delete keeps and names a volume that belongs to no broker`() throws {

@@ -29,6 +29,8 @@ struct Needs {
   var addsClusterID: Bool = false
   /// Whether the history says that the cluster was launched, even if it has not run.
   var recordsLaunch: Bool = true
+  /// Whether the history gets the unused volumes that look like the cluster's, which then count as proven.
+  var adoptsVolumes: Bool = true
 }
 
 extension ChangingCommand {

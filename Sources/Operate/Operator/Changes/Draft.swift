@@ -49,7 +49,8 @@ final class Draft: Situated {
       needs: needs
     )
     self.plan = plan
-    remember(classification.facts)
+    let adoptions: [String] = inventory.volumeIDs.map { records.fact(.volume, $0).description }
+    remember(classification.facts.filter { needs.adoptsVolumes || !adoptions.contains($0.description) })
     if classification.ownership == .disputed {
       planDispute()
     } else if !needs.trusted.contains(classification.ownership) {

@@ -15,7 +15,8 @@ struct DeleteCommand: ChangingCommand {
       acceptsInterruptedRestore: true,
       acceptsUnrelatedResources: true,
       checksFiles: false,
-      recordsLaunch: false
+      recordsLaunch: false,
+      adoptsVolumes: false
     )
   }
 
@@ -77,10 +78,11 @@ struct DeleteCommand: ChangingCommand {
   /// A mistake can be undone unless the volumes get no snapshot.
   private func checkOwnsVolumes(in draft: Draft) {
     let (records, volumes): (Records, [ID<EBSVolume>]) = (draft.records, draft.inventory.volumeIDs)
-    guard draft.cluster.id == nil, draft.context.options.contains(.noSnapshot), !volumes.isEmpty else { return }
+    let ids: [String] = draft.inventory.members.map(\.id.description) + volumes.map(\.description)
+    guard draft.cluster.id == nil, draft.context.options.contains(.noSnapshot), !ids.isEmpty else { return }
     let isRecorded: Bool = volumes.contains { records.hasRecorded(.volume, $0) || records.hasRecorded(.confirmed, $0) }
-    guard isRecorded || records.hasPreparedSecurityGroup else {
-      return draft.doubtOwnership(because: "This directory has not recorded its volumes \(volumes.joined(by: " "))")
+    guard isRecorded || records.isConfirmed || records.hasPreparedSecurityGroup else {
+      return draft.doubtOwnership(because: "This directory has not recorded \(ids.joined(by: " "))")
     }
     // An interruption may leave only the others.
     draft.remember(records.confirmation)
