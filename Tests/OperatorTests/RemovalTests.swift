@@ -125,6 +125,16 @@ import Testing
     #expect(message == "cancelled. No option answers this question; to confirm, type y.")
   }
 
+  @Test(arguments: [
+    (LaunchCommand().needs, true), (AuthorityCommand().needs, false), (StartCommand().needs, false),
+  ])
+  func `only a command that creates volumes adopts those that look unused`(needs: Needs, adopts: Bool) throws {
+    let volumes = (1...3).map { (id: Int) in FakeCluster.Disk(id: "vol-\(id)", broker: id, state: "available") }
+    let account = try FakeAccount(FakeCluster(volumes: volumes), history: "resource shop history complete")
+    let draft = try account.draft(of: FakeCluster.describe("delivery: [launch-template]"), needs: needs).draft
+    #expect(draft.history.pending.contains { $0.description.hasSuffix("volume vol-1") } == adopts)
+  }
+
   @Test func `delete keeps and names a volume that belongs to no broker`() throws {
     var fake = FakeCluster.running
     fake.volumes.append(.init(id: "vol-9", state: "available"))

@@ -30,7 +30,9 @@ struct Needs {
   /// Whether the history says that the cluster was launched, even if it has not run.
   var recordsLaunch: Bool = true
   /// Whether the history gets the unused volumes that look like the cluster's, which then count as proven.
-  var adoptsVolumes: Bool = true
+  ///
+  /// Only a command that creates volumes needs that: it may have been interrupted before it recorded one.
+  var adoptsVolumes: Bool = false
 }
 
 extension ChangingCommand {

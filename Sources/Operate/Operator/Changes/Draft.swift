@@ -49,8 +49,10 @@ final class Draft: Situated {
       needs: needs
     )
     self.plan = plan
-    let adoptions: [String] = inventory.volumeIDs.map { records.fact(.volume, $0).description }
-    remember(classification.facts.filter { needs.adoptsVolumes || !adoptions.contains($0.description) })
+    remember(classification.facts)
+    if needs.adoptsVolumes && classification.state == .prepared && classification.ownership == .own {
+      remember(inventory.dataVolumes.map { records.fact(.volume, $0.volume.id) })
+    }
     if classification.ownership == .disputed {
       planDispute()
     } else if !needs.trusted.contains(classification.ownership) {

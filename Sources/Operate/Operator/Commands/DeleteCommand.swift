@@ -15,8 +15,7 @@ struct DeleteCommand: ChangingCommand {
       acceptsInterruptedRestore: true,
       acceptsUnrelatedResources: true,
       checksFiles: false,
-      recordsLaunch: false,
-      adoptsVolumes: false
+      recordsLaunch: false
     )
   }
 

@@ -8,7 +8,7 @@ import Text
 ///
 /// It restarts no running broker.
 struct LaunchCommand: ChangingCommand {
-  var needs: Needs { Needs(addsClusterID: true) }
+  var needs: Needs { Needs(addsClusterID: true, adoptsVolumes: true) }
 
   func plan(in draft: Draft) throws -> Work {
     let (brokers, missing): ([Int], [Int]) = (draft.cluster.brokers, draft.inventory.brokersWithoutInstance)

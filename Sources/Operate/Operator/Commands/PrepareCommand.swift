@@ -7,7 +7,8 @@ struct PrepareCommand: Command {
   private static let needs: Needs = Needs(
     trusted: [.own, .found, .pasted],
     unattended: [.similar, .unused],
-    recordsLaunch: false
+    recordsLaunch: false,
+    adoptsVolumes: true
   )
 
   func run(in context: Context) throws -> Int32 {

@@ -69,7 +69,7 @@ struct Classification: Sendable {
     state = try records.state(given: evidence)
     ownership = try records.ownership(in: state, given: evidence)
     // Another cluster's instances say nothing about this one.
-    facts = ownership == .disputed ? [] : try records.facts(for: state, ownership, given: evidence)
+    facts = ownership == .disputed ? [] : try records.facts(for: state, given: evidence)
   }
 
   /// For a command that doesn't depend on the answers.
@@ -133,16 +133,12 @@ extension Records {
     return state == .launched ? .unknown : .unused
   }
 
-  fileprivate func facts(
-    for state: Classification.State,
-    _ ownership: Classification.Ownership,
-    given evidence: some Evidence
-  ) throws -> [History.Fact] {
+  fileprivate func facts(for state: Classification.State, given evidence: some Evidence) throws -> [History.Fact] {
     let origin: [History.Fact] = cluster.id == nil && history.isEmpty ? [fact(.history, "found")] : []
     switch state {
     case .launched: return history.hasRecordedLaunch ? [] : try factsOfLaunch(evidence)
     case .doubtful: return origin + [.maybeLaunched(try brokersThatHadVolumes(evidence) ?? cluster.brokers)]
-    case .prepared: return origin + (ownership == .own ? inventory.dataVolumes.map { fact(.volume, $0.volume.id) } : [])
+    case .prepared: return origin
     case .new: return [fact(.history, "complete")]
     }
   }
