@@ -121,6 +121,31 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
+  func `restore changes nothing if a volume has changed while it waited for the stack`() throws {
+    let outcome = try runLaunched(
+      """
+      \(Self.snapshots)
+      back_up 2026-12-20T03:00
+      cat > lab/replies << END
+      if [[ \\$2 = describe-stacks ]]; then
+        grep -q 'Waiting for an earlier' "$LAB/said" || { "\\$real" "\\$@" | sed s/CREATE_COMPLETE/UPDATE_IN_PROGRESS/; exit; }
+        world ec2 delete-tags --resources $(volumes | head -n 1) --tags Key=kafka-broker-id
+      fi
+      END
+      : > lab/calls
+      failed cluster --yes restore 2026-12-20 | named error
+      sed '/\\/lock/d; /change-\\?set/d' lab/calls | named changes
+      """,
+      "cloudformation"
+    )
+    outcome.expectResults([
+      "error":
+        "cluster.sh: the cluster's instances or volumes have changed meanwhile, so nothing was restored. Run this command again.",
+      "changes": "",
+    ])
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
   func `restore terminates the old instances even if it cannot stop Kafka on them`() throws {
     let outcome = try runLaunched(
       """
