@@ -107,7 +107,7 @@ import Testing
   }
 
   @Test func `a version that the table doesn't cover has no properties`() {
-    #expect(BrokerProperty.VersionCatalog(to: KafkaVersion(2, 2)).names.isEmpty)
+    #expect(BrokerProperty.VersionCatalog(to: KafkaVersion(2, 2)).all.isEmpty)
   }
 
   @Test(arguments: [("2.3", "2.4"), ("2.8", "3.0"), ("3.8", "3.9"), ("3.9", "4.0"), ("4.0", "4.1")])

@@ -49,7 +49,7 @@ import Testing
 
   @Test func `every Kafka property has a unique variable in every release`() {
     for release in Release.all {
-      let names = BrokerProperty.VersionCatalog(to: release.kafka).names
+      let names = BrokerProperty.VersionCatalog(to: release.kafka).all.map(\.name)
       let variables = names.compactMap(release.variable(ofBrokerProperty:))
       #expect(variables.count == names.count && Set(variables).count == names.count, "\(release.version)")
     }

@@ -12,8 +12,8 @@ package struct TrackedResource: Sendable {
 
   /// Its ARN, if that names another account or region.
   ///
-  /// The form is `arn:PARTITION:SERVICE:REGION:ACCOUNT:RESOURCE`, and both can be empty (IAM user guide, "Identify AWS resources with
-  /// Amazon Resource Names").
+  /// The form is `arn:PARTITION:SERVICE:REGION:ACCOUNT:RESOURCE`, and both can be empty (AWS General Reference, "Amazon Resource
+  /// Names (ARNs)").
   package func foreignARN(forAccount account: String, region: String) -> String? {
     guard let arn: String = values["arn"]?.text else { return nil }
     let fields: [Substring] = arn.bytewise.split(separator: ":", omittingEmptySubsequences: false)

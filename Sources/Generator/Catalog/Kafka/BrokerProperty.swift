@@ -88,9 +88,6 @@ extension BrokerProperty {
     package var all: [BrokerProperty] {
       BrokerProperty.all.filter { $0.isKnown(to: version) }.sorted { $0.name < $1.name }
     }
-
-    /// All property names, sorted.
-    package var names: [String] { all.map(\.name) }
   }
 
   /// Every definition of the named property, oldest first; empty if no Kafka version has it.

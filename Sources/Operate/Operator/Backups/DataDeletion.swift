@@ -92,7 +92,7 @@ struct DataDeletion {
   /// Somebody may have written to a volume since an interrupted run. A further snapshot is incremental, so it is fast and costs little.
   private func takeFinalSnapshots(in execution: Execution) throws {
     let usable: [(data: Inventory.DataVolume, time: String)] = volumes.filter { $0.data.volume.state != .error }
-    // An st1 or sc1 volume can have only one pending snapshot (Amazon EBS user guide, "Quotas for Amazon EBS").
+    // An st1 or sc1 volume can have only one pending snapshot (Amazon EBS user guide, "Create Amazon EBS snapshots").
     let pending: [Snapshot] = try execution.context.snapshots().filter { snapshot in
       snapshot.state == .pending && usable.contains { $0.data.volume.id == snapshot.volumeID }
     }

@@ -35,7 +35,7 @@ extension AccountChecks {
         findings.append(
           .warning(
             "\(id) routes to an internet gateway, but assigns no public IP addresses. \(reason) Use a subnet with a NAT gateway, or run: "
-              + "aws ec2 modify-subnet-attribute --region \(context.region) --subnet-id \(id) --map-public-ip-on-launch"
+              + context.commandToAssignPublicAddresses(in: id)
           )
         )
       }
@@ -121,5 +121,11 @@ extension AccountChecks {
         findings.append(situation.inventory.members.isEmpty ? .error(text) : .warning(text))
       }
     }
+  }
+}
+
+extension Context {
+  func commandToAssignPublicAddresses(in subnet: ID<Subnet>) -> String {
+    "aws ec2 modify-subnet-attribute --region \(region) --subnet-id \(subnet) --map-public-ip-on-launch"
   }
 }

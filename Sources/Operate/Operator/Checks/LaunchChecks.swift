@@ -60,7 +60,7 @@ extension Situated {
       throw Failure(
         "listener \(listener) advertises a public address, but \(subnet) of broker \(node.broker) assigns none, so the broker could not "
           + "start. Remove the listener and use \(context.script) tunnel, or choose public subnets in network.subnets. If \(subnet) routes to an "
-          + "internet gateway, you can instead run: aws ec2 modify-subnet-attribute --region \(context.region) --subnet-id \(subnet) --map-public-ip-on-launch"
+          + "internet gateway, you can instead run: \(context.commandToAssignPublicAddresses(in: subnet))"
       )
     }
   }

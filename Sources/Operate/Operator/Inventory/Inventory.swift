@@ -147,6 +147,7 @@ struct Inventory: Sendable {
   /// The data volumes, and those of a restore.
   var allVolumes: [DataVolume] { dataVolumes + setAside.map { ($0.tag.broker, $0.volume) } }
   var volumeIDs: [ID<EBSVolume>] { allVolumes.map(\.volume.id) }
+  var oldestDataVolumeTime: Timestamp? { dataVolumes.map(\.volume.createTime).min() }
 
   var hasVolumesOrInstances: Bool { !dataVolumes.isEmpty || !members.isEmpty }
   /// The Auto Scaling groups of the instances.

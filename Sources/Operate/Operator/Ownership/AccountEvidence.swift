@@ -16,7 +16,7 @@ struct AccountEvidence: Evidence {
   var chosenVPC: ID<VPC>? { network.chosenVPC }
 
   func hasLaunchedInstance() throws -> Bool {
-    guard let created: Timestamp = inventory.dataVolumes.map(\.volume.createTime).min() else { return false }
+    guard let created: Timestamp = inventory.oldestDataVolumeTime else { return false }
     return try context.aws.recentInstances(tagged: cluster.nameTag).contains { $0.launchTime >= created }
   }
 

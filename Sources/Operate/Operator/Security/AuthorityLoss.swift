@@ -76,7 +76,7 @@ struct AuthorityLoss: Planning {
   /// Anyone who deploys without the operator creates the CA after the volumes, and with a stack or module also after the instances.
   private var isFirstDeployment: Bool {
     guard context.cluster.launch.tracksResources || !isLaunched,
-      let created: Timestamp = inventory.dataVolumes.map(\.volume.createTime).min()
+      let created: Timestamp = inventory.oldestDataVolumeTime
     else { return false }
     return created.hours(before: context.effects.clock.now) < Self.deploymentHours
   }

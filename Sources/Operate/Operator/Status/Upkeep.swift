@@ -84,7 +84,7 @@ struct Upkeep: Sendable {
         "Warning: no usable backup exists: none has all brokers and fits the rendered files. To list the backups, run \(context.script) restore."
       ]
     }
-    guard let hours: Int = inventory.dataVolumes.map(\.volume.createTime).min()?.hours(before: now),
+    guard let hours: Int = inventory.oldestDataVolumeTime?.hours(before: now),
       hours > Self.maxBackupHours
     else {
       return ["Newest backup: none yet"]
