@@ -114,7 +114,7 @@ kafka-runtime: ## download the jars of every Kafka release, for the tests that r
 
 plain: ## build the debug executable
 	Scripts/install-packages build
-	Scripts/build-debug --product kafka-cloud-init
+	Scripts/build --product kafka-cloud-init
 
 # Compose comes last, because it replaces the package lists.
 test-tools: ## unpack the programs that the tests need, and that should not be installed, into .build/tools
@@ -122,12 +122,11 @@ test-tools: ## unpack the programs that the tests need, and that should not be i
 
 test-build: ## build the debug executable and the tests
 	Scripts/install-packages build
-	Scripts/build-debug --build-tests
+	Scripts/build --build-tests
 
 build: ## build the release executable and its manual page
 	Scripts/install-packages build
-	Scripts/write-commit
-	swift build -c release -debug-info-format none $(linking) --product kafka-cloud-init
+	Scripts/build -c release $(linking) --product kafka-cloud-init
 	$(program) completion --manual-page > .build/kafka-cloud-init.1
 
 install: build ## install the program, its manual page, its completion scripts and docs/ under PREFIX (/usr/local)

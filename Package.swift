@@ -185,7 +185,7 @@ for target in package.targets where target.isTest {
   target.swiftSettings?.append(.unsafeFlags(wholeModule))
 }
 
-// On Linux, SwiftPM looks for XCTest cases in the index of each test module, and fails without it. Scripts/build-debug disables the
+// On Linux, SwiftPM looks for XCTest cases in the index of each test module, and fails without it. Scripts/build disables the
 // index, so it names the store for these modules.
 if let store = Context.environment["TEST_INDEX_STORE"] {
   for target in package.targets where target.isTest {
