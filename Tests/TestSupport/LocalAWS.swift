@@ -14,8 +14,8 @@ package final class LocalAWS: Sendable {
 
   private static let harness = Scratch.checkout.appending(path: "Tests/Harnesses/LocalAWS").path
 
-  /// The start of `PATH` for a test of `cluster.sh`: the stand-ins for the programs of the nodes and of the operator.
-  package static let commands = "\(harness)/nodes:\(harness)/bin"
+  /// The start of `PATH` for a test of `cluster.sh`, as shell text: the stand-ins for the programs of the nodes and of the operator.
+  package static let commands = "$LOCAL_AWS/front:\(harness)/nodes:\(harness)/bin"
 
   private static let accounts = Atomic(700_000_000_000)
 
@@ -112,24 +112,18 @@ package final class LocalAWS: Sendable {
 
   /// A resident AWS provider, or nil if none is installed.
   ///
-  /// Terraform would otherwise start it several times for each command. `attachment` is the value of `TF_REATTACH_PROVIDERS`.
-  private static let provider: (attachment: String, input: Pipe)? = {
+  /// Terraform would otherwise start it several times for each command. `line` is the value of `TF_REATTACH_PROVIDERS`.
+  private static let provider: (line: String, input: Pipe)? = {
     guard let shared, let providers else { return nil }
-    let started = try? server(
+    return try? server(
       """
       providers=("\(providers)"/registry.terraform.io/hashicorp/aws/5.*/*/terraform-provider-aws*)
-      # The provider inherits the test's signal mask, which blocks everything except SIGKILL.
-      "${providers[-1]}" -debug < /dev/null & provider=$!
-      cat > /dev/null
-      kill -KILL $provider
+      exec \(tools)/python \(harness)/provider.py "${providers[-1]}"
       """,
-      // The provider rebuilds its whole schema for every command, so garbage collection is expensive.
       environment: environment.merging(shared.endpoint) { $1 }.merging([
-        "GOGC": "off", "GOMEMLIMIT": "3GiB", "AWS_SESSION_TOKEN": "file|\(shared.directory)/terraform-caller",
+        "AWS_SESSION_TOKEN": "file|\(shared.directory)/terraform-caller"
       ]) { $1 }
-    ) { $0.contains("TF_REATTACH_PROVIDERS='") }
-    guard let started, let start = started.line.firstIndex(of: "'") else { return nil }
-    return (String(started.line[start...].dropFirst().dropLast()), started.input)
+    ) { $0.hasPrefix("{") }
   }()
 
   /// Runs a bash script in which the AWS CLI and Terraform call this API.
@@ -155,7 +149,7 @@ package final class LocalAWS: Sendable {
         "BASH_ENV": "\(Self.harness)/callers.sh",
         "DENIED_CALLS": scratch.url.appending(path: "denied-calls").path,
         "CHECKPOINT_DISABLE": "1", "TF_IN_AUTOMATION": "1", "TF_INPUT": "0", "PROVIDERS": Self.providers ?? "",
-        "PROVIDER": withTerraform ? Self.provider?.attachment ?? "" : "", "GOGC": "off",
+        "PROVIDER": withTerraform ? Self.provider?.line ?? "" : "", "GOGC": "off",
         // Terraform uses less CPU time with one thread.
         "GOMAXPROCS": "1",
         // The other categories of C.UTF-8 equal those of C, and every small program would load a file for each.

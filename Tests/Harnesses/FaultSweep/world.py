@@ -203,14 +203,13 @@ class World:
     def terraform_environment(self) -> dict[str, str]:
         """Starts a resident AWS provider, as LocalAWS.swift does."""
         mirror, provider = find_provider()
-        settings = {"AWS_SESSION_TOKEN": self.operator, "GOGC": "off", "GOMEMLIMIT": "1500MiB", "GOMAXPROCS": "1"}
-        process = subprocess.Popen([provider, "-debug"], env=self.environment | settings, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                                  stderr=subprocess.DEVNULL, text=True)
-        self.cleanup.callback(process.kill)
-        attachment = next(line for line in process.stdout if "TF_REATTACH_PROVIDERS='" in line).split("'")[1]
+        settings = {"AWS_SESSION_TOKEN": self.operator, "GOMAXPROCS": "1"}
+        process = self.cleanup.enter_context(subprocess.Popen([server.checkout / ".build/python/bin/python", server.parts / "provider.py", provider],
+                                                              env=self.environment | settings, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True))
+        attachment = process.stdout.readline().strip()
         (self.tools / "terraformrc").write_text(f'provider_installation {{\n  filesystem_mirror {{ path = "{mirror}" }}\n}}\n')
         return settings | {"TF_REATTACH_PROVIDERS": attachment, "TF_CLI_CONFIG_FILE": f"{self.tools}/terraformrc", "CHECKPOINT_DISABLE": "1",
-                           "TF_IN_AUTOMATION": "1"}
+                           "TF_IN_AUTOMATION": "1", "GOGC": "off"}
 
 
 @functools.cache

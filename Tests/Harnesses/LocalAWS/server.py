@@ -4,6 +4,7 @@ Prints the API's port and serves until standard input closes. gate.py evaluates 
 DIRECTORY holds these commands:
 
     aws                 passes its call to the newest installed CLI, which is resident (aws.c)
+    front/aws           passes a call to that command or to bin/aws (front.c)
     aws-alone           starts that CLI, which then reads the user's configuration
     serve-cli-VERSION   makes another installed CLI resident, on the socket that is its argument
 
@@ -84,6 +85,12 @@ def write_command(directory: str, name: str, line: str) -> None:
     path.chmod(0o755)
 
 
+def compile_command(source: str, path: str, **strings: str) -> None:
+    os.makedirs(os.path.dirname(path), exist_ok=True)
+    definitions = [f"-D{name}={json.dumps(value)}" for name, value in strings.items()]
+    subprocess.run([shutil.which("cc") or "clang", *definitions, "-o", path, parts / source], check=True)
+
+
 def newer_models(directory: str) -> str:
     """A directory with the Auto Scaling model of moto's botocore: Debian 12's CLI predates AvailabilityZoneDistribution."""
     package = pathlib.Path(importlib.util.find_spec("botocore").origin).parent
@@ -105,7 +112,7 @@ def start_cli(directory: str, changes: str | None = None) -> subprocess.Popen[by
     write_command(directory, "python3", f'exec "{sys.executable}" "$@"')
     newest = f"{directory}/serve-cli-{'.'.join(map(str, max(clis)))}"
     cli = subprocess.Popen([newest, path, *filter(None, [changes])], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
-    subprocess.run([shutil.which("cc") or "clang", f"-DSOCKET={json.dumps(path)}", "-o", f"{directory}/aws", parts / "aws.c"], check=True)
+    compile_command("aws.c", f"{directory}/aws", SOCKET=path)
     while not os.path.exists(path) and cli.poll() is None:
         time.sleep(0.05)
     return cli
@@ -116,6 +123,7 @@ def main(directory: str) -> None:
     os.makedirs(changes)
     cli = start_cli(directory, changes)
     try:
+        compile_command("front.c", f"{directory}/front/aws", STAND_IN=f"{parts}/bin/aws", CLI=f"{directory}/aws")
         print(start_api(directory, changes), flush=True)
         sys.stdin.read()
     finally:
