@@ -31,7 +31,7 @@ struct Needs {
   var recordsLaunch: Bool = true
   /// Whether the history gets the unused volumes that look like the cluster's, which then count as proven.
   ///
-  /// Only a command that creates volumes needs that: it may have been interrupted before it recorded one.
+  /// Only the commands that create the first volumes need that: one may have been interrupted before it recorded a volume.
   var adoptsVolumes: Bool = false
 }
 
