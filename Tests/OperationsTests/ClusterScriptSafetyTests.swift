@@ -290,6 +290,32 @@ extension ClusterScriptTests {
     ])
   }
 
+  @Test(.enabled(if: hasTerraform, missingTerraform))
+  func `a module's new blank volume makes way for the kept one, and a kept one is never shrunk`() throws {
+    let outcome = try run(
+      """
+      rm -r output; echo 1 > lab/brokers
+      sed -i 's/count: 3/count: 1/; s/, ap-northeast-2b, ap-northeast-2c//' cluster.yaml; SUBNETS="${SUBNETS%%,*}}"; draw
+      cluster launch > /dev/null; kept=$(volumes)
+      cluster delete --yes > /dev/null
+      touch lab/no-claim; terraform -chdir=output/$CLUSTER/terraform apply > /dev/null
+      blank=$(volumes | grep -vx $kept)
+      aws ec2 attach-volume --device /dev/sdf --volume-id $blank --instance-id $(instances) > /dev/null
+      echo "volume $blank is blank" > lab/output-claim
+      rm lab/no-claim; cluster launch > /dev/null
+      { volumes; terraform -chdir=output/$CLUSTER/terraform output -json volume_ids | grep -o 'vol-[0-9a-f]*'; } |
+        sed s/$kept/kept/ | named volumes
+
+      cluster delete --yes > /dev/null
+      aws ec2 modify-volume --volume-id $kept --size 200 > /dev/null
+      failed cluster launch | grep -o 'EBS cannot shrink it' | named 'enlarged volume'
+      """,
+      "kept-module",
+      "delivery: [terraform]\nroute53: {zone_id: Z0123456789}\nnetwork: {clients: [10.99.0.0/16]}"
+    )
+    outcome.expectResults(["volumes": "kept\nkept", "enlarged volume": "EBS cannot shrink it"])
+  }
+
   @Test(.enabled(if: hasAWS, missingAWS))
   func `launch uses the bucket that another launch has just created`() throws {
     let outcome = try run(

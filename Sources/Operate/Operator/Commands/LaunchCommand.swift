@@ -18,17 +18,21 @@ struct LaunchCommand: ChangingCommand {
     try ZoneConsequences(draft: draft).planForTrackedZone()
     let deployer: Deployer = Deployer(in: draft)
     deployer.request = DeploymentRequest(held: lost?.held ?? [], blank: lost?.brokers ?? [], untagged: untagged)
-    deployer.discardedVolumes = try planReturnOfEarlierVolumes(in: draft)
+    let discarded: [Inventory.DataVolume] = try planReturnOfEarlierVolumes(in: draft)
+    deployer.request.discardedVolumes = discarded.map(\.volume.id)
     try deployer.plan(launching: brokers, in: draft)
+    // Otherwise Terraform would tag them again.
+    let release: Work = deployer.provisioner.planRelease(ofVolumesOf: discarded.map(\.broker), in: draft)
     try deployer.planDNS(replacing: missing, in: draft)
     try deployer.checkFilesAreCurrent(in: draft)
 
     return { execution in
       try lost?.saveRemainingVolumes(in: execution)
-      for blank in deployer.discardedVolumes {
+      try release(execution)
+      for blank in deployer.request.discardedVolumes {
         try execution.aws.detach(blank, under: execution.plan)
         try execution.aws.removeTags(Tag.brokerKey, from: [blank], under: execution.plan)
-        try execution.reload()
+        try execution.waitUntilSetAside([blank])
       }
       try deploy(with: deployer, after: lost, in: execution)
       try execution.growFileSystems()
@@ -96,7 +100,7 @@ struct LaunchCommand: ChangingCommand {
   /// A new stack or module gives each broker a blank volume, even if its earlier one still exists.
   ///
   /// Returns the blank volumes to detach and untag, so that the nodes attach the earlier ones.
-  private func planReturnOfEarlierVolumes(in draft: Draft) throws -> [ID<EBSVolume>] {
+  private func planReturnOfEarlierVolumes(in draft: Draft) throws -> [Inventory.DataVolume] {
     guard draft.cluster.dataVolume.isClaimed, draft.cluster.launch.tracksResources else { return [] }
     return try draft.cluster.brokers.compactMap { broker in
       let volumes: [EBSVolume] = draft.inventory.dataVolumes(of: broker)
@@ -113,7 +117,7 @@ struct LaunchCommand: ChangingCommand {
         "Detach the blank volume \(blank.id) from broker \(broker), which then attaches its earlier volume \(earlier.id)."
       )
       draft.plan.allow(.untag, on: [blank.id], "Remove the tag \(Tag.brokerKey) from \(blank.id).")
-      return blank.id
+      return (broker, blank)
     }
   }
 

@@ -13,8 +13,6 @@ final class Deployer {
 
   let provisioner: any Provisioner
   var request: DeploymentRequest = DeploymentRequest()
-  /// The data volumes that are about to lose their tags.
-  var discardedVolumes: [ID<EBSVolume>] = []
   /// What the brokers need while a stack or module waits for them.
   var whileDeploying: Work = { _ in }
   private var hasPlannedAuthority: Bool = false
@@ -41,7 +39,7 @@ final class Deployer {
   /// Plans `apply`.
   func plan(launching brokers: [Int], in draft: Draft) throws {
     try provisioner.load(in: draft)
-    try draft.checkDataVolumes(ignoring: discardedVolumes)
+    try draft.checkDataVolumes(ignoring: request.discardedVolumes)
     try checkConnectorRoles(in: draft)
     try planAuthority(in: draft)
     let deploy: Provisioner.Deployment = try provisioner.plan(request, in: draft)

@@ -51,6 +51,8 @@ struct DeploymentRequest {
   var held: [Int] = []
   /// The brokers whose lost volumes the user lets blank ones replace.
   var blank: [Int] = []
+  /// The data volumes that are about to lose their tags.
+  var discardedVolumes: [ID<EBSVolume>] = []
   var authority: AuthorityChanges?
   var untagged: [UntaggedInstance] = []
 }

@@ -24,7 +24,8 @@ struct TerraformChanges: Planning {
       let sentence: String = "\(change.action.rawValue) \(try label(change.address))."
       if change.destroys { draft.plan.allow(.delete, on: [change.address], sentence) } else { draft.plan.add(sentence) }
     }
-    if isUpdate { try saved.changes.forEach(planRisks) }
+    // A first deployment can have imported its volumes.
+    try saved.changes.filter { isUpdate || $0.address.bytewise.contains(Self.volumes) }.forEach(planRisks)
   }
 
   private func planRisks(of change: TerraformPlan.Change) throws {

@@ -147,7 +147,7 @@ final class TerraformProvisioner: Provisioner {
   /// Nil if nothing can be deployed yet.
   private func savePlan(for request: DeploymentRequest, in draft: Draft) throws -> TerraformPlan? {
     let cluster: ClusterDescription = draft.cluster
-    if try repairState(retainedKey: request.authority?.retainedKey, in: draft), context.options.contains(.dryRun) {
+    if try repairState(for: request, in: draft), context.options.contains(.dryRun) {
       draft.plan.add("Apply a Terraform plan, which can be computed only after that.")
       return nil
     }
@@ -198,15 +198,18 @@ final class TerraformProvisioner: Provisioner {
   /// Brings the state up to date with AWS, and returns whether it needed that.
   ///
   /// This changes only the state. It must happen while planning, because Terraform plans from the state.
-  private func repairState(retainedKey: ID<KMSKey>?, in draft: Draft) throws -> Bool {
+  private func repairState(for request: DeploymentRequest, in draft: Draft) throws -> Bool {
     try checkOwner(in: draft)
     // A deletion or a restore leaves data volumes outside the state. In version 0.1, their addresses were outside the module.
     var imports: [(address: String, id: String)] = (draft.cluster.dataVolume.isClaimed ? draft.cluster.brokers : [])
-      .filter { broker in !addresses.contains { $0 == "aws_ebs_volume.broker_\(broker)" } }
+      .filter { !addresses.contains(Terraform.volumeAddress($0)) }
       .compactMap { broker in
-        draft.inventory.dataVolumes(of: broker).first.map { ("aws_ebs_volume.broker_\(broker)", "\($0.id)") }
+        draft.inventory.dataVolumes(of: broker).first { !request.discardedVolumes.contains($0.id) }
+          .map { (Terraform.volumeAddress(broker), "\($0.id)") }
       }
-    if let retainedKey, draft.cluster.authority?.key == draft.cluster.keyAlias {
+    if let retainedKey: ID<KMSKey> = request.authority?.retainedKey,
+      draft.cluster.authority?.key == draft.cluster.keyAlias
+    {
       imports.append(("aws_kms_key.authority", "\(retainedKey)"))
     }
     imports = imports.map { (Terraform.inModule($0), $1) }.filter { !addresses.contains($0.0) }
