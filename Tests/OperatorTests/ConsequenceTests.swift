@@ -71,6 +71,8 @@ import Testing
     ("MIN_INSYNC_REPLICAS: 2", "", "a write will need 1 instead of 2"),
     ("", "MIN_INSYNC_REPLICAS: 2", ""),
     ("", "UNCLEAN_LEADER_ELECTION_ENABLE: 'true'", "not in sync can become the leader"),
+    ("", "UNCLEAN_LEADER_ELECTION_ENABLE: 'True'", "not in sync can become the leader"),
+    ("DELETE_TOPIC_ENABLE: 'TRUE'", "", ""),
     ("AUTHORIZER_CLASS_NAME: a", "", "GET ACCESS without an ACL"),
     ("AUTHORIZER_CLASS_NAME: a", "AUTHORIZER_CLASS_NAME: a\n      KAFKA_SUPER_USERS: User:b", "User:b GETS ACCESS"),
     ("", "AUTHORIZER_CLASS_NAME: a\n      KAFKA_SUPER_USERS: User:b", ""),

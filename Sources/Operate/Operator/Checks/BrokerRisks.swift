@@ -43,9 +43,9 @@ struct BrokerRisks {
       decrease(of: "DEFAULT_REPLICATION_FACTOR", default: 1).map {
         "A failure can LOSE more records: a new topic gets \(Self.number($0.to)) instead of \(Self.number($0.from)) replicas."
       },
-      isTurnedOn("UNCLEAN_LEADER_ELECTION_ENABLE", default: "false")
+      isTurnedOn("UNCLEAN_LEADER_ELECTION_ENABLE", default: false)
         ? "A replica that is not in sync can become the leader, and LOSE records." : nil,
-      isTurnedOn("DELETE_TOPIC_ENABLE", default: "true") ? "Clients will be able to DELETE topics." : nil,
+      isTurnedOn("DELETE_TOPIC_ENABLE", default: true) ? "Clients will be able to DELETE topics." : nil,
       new.admitsAnybody && !old.admitsAnybody ? "Clients GET ACCESS without an ACL." : nil,
     ]
     let promoted: [Substring] = old.admitsAnybody ? [] : new.superUsers.filter { !old.superUsers.contains($0) }
@@ -57,8 +57,8 @@ struct BrokerRisks {
     return after < before ? (before, after) : nil
   }
 
-  private func isTurnedOn(_ name: String, default value: String) -> Bool {
-    old.setting(name) ?? value != "true" && new.setting(name) ?? value == "true"
+  private func isTurnedOn(_ name: String, default value: Bool) -> Bool {
+    !(old.isOn(name) ?? value) && new.isOn(name) ?? value
   }
 
   private static func number(_ value: Double) -> String { Int(exactly: value)?.description ?? value.description }
@@ -81,6 +81,9 @@ extension ComposeFile {
   /// A value that isn't a number, such as a variable, counts as 0.
   fileprivate func limit(_ name: String) -> Double? { setting(name).map { (Double($0) ?? 0).asLimit } }
 
+  /// Kafka ignores the case (parseType in ConfigDef.java).
+  fileprivate func isOn(_ name: String) -> Bool? { setting(name).map { $0.lowercased() == "true" } }
+
   /// In minutes.
   fileprivate var retention: Double {
     limit("LOG_RETENTION_MS").map { $0 / 60_000 } ?? limit("LOG_RETENTION_MINUTES")
@@ -95,6 +98,6 @@ extension ComposeFile {
 
   fileprivate var admitsAnybody: Bool {
     setting("AUTHORIZER_CLASS_NAME") == nil || superUsers.contains { $0.bytewise.contains("ANONYMOUS") }
-      || setting("ALLOW_EVERYONE_IF_NO_ACL_FOUND") == "true"
+      || isOn("ALLOW_EVERYONE_IF_NO_ACL_FOUND") == true
   }
 }
