@@ -1,7 +1,7 @@
 /// A volume, as DescribeVolumes reports it.
 package struct EBSVolume: Decodable, Sendable, Tagged {
   package enum State: String, OpenEnum {
-    case creating, available, deleting, deleted, error, unknown
+    case available, deleting, deleted, error, unknown
     case inUse = "in-use"
   }
 
@@ -32,6 +32,7 @@ package struct EBSVolume: Decodable, Sendable, Tagged {
   private let attachments: [Attachment]?
 
   package var instance: ID<Instance>? { attachments?.first?.instanceID }
+  package var exists: Bool { state != .deleting && state != .deleted }
   package var isDeletedOnTermination: Bool { attachments?.first?.deleteOnTermination == true }
 }
 

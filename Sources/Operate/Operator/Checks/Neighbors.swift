@@ -13,7 +13,7 @@ struct Neighbors {
   /// The other clusters whose volumes have this cluster's id in that tag.
   func clusters(withIDIn tag: String) throws -> [String] {
     guard let id: String = cluster.id else { return [] }
-    let volumes: [EBSVolume] = try context.aws.volumes(tagged: (tag, id)).filter { $0.state != .deleting }
+    let volumes: [EBSVolume] = try context.aws.volumes(tagged: (tag, id)).filter(\.exists)
     return Set(volumes.compactMap(\.clusterName)).subtracting([cluster.name]).sorted()
   }
 

@@ -9,7 +9,7 @@ struct StatusCommand: Command {
     let inventory: Inventory = try context.inventory()
     if inventory.isStopped {
       for member in inventory.members {
-        console.print("\(member.broker?.description ?? "unknown") \(member.id) \(member.instance.state.rawValue)")
+        console.print("\(member.brokerName) \(member.id) \(member.instance.state.rawValue)")
       }
       throw context.stoppedFailure
     }

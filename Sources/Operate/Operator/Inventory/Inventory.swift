@@ -14,7 +14,7 @@ struct Member: Sendable {
   var isRunning: Bool { instance.state == .running }
   var group: String? { instance.autoScalingGroup }
   /// For a message.
-  var brokerName: String { broker?.description ?? "None" }
+  var brokerName: String { broker?.description ?? "unknown" }
 }
 
 /// The cluster's instances and volumes at one moment.
@@ -59,7 +59,7 @@ struct Inventory: Sendable {
       cluster.hasSameID(as: resource) || view.includesUnmarked && resource.clusterID == nil
     }
     // Root volumes have the instances' tags too.
-    let lasting: [EBSVolume] = volumes.filter { $0.state != .deleting && !$0.isDeletedOnTermination }
+    let lasting: [EBSVolume] = volumes.filter { $0.exists && !$0.isDeletedOnTermination }
     let (ownVolumes, usable): ([EBSVolume], [EBSVolume]) = (
       lasting.filter(isOwn), lasting.filter { isOwn($0) && $0.state != .error }
     )

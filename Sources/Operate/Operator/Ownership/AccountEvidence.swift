@@ -40,7 +40,7 @@ struct AccountEvidence: Evidence {
     let missing: Set<ID<EBSVolume>> = Set(records.recorded(.volume).map(ID.init)).subtracting(
       inventory.dataVolumes.map(\.volume.id)
     )
-    return try context.aws.volumes(missing.sorted()).contains { $0.state != .deleting }
+    return try context.aws.volumes(missing.sorted()).contains(where: \.exists)
   }
 
   func hasAutoScalingGroup() throws -> Bool {
