@@ -74,7 +74,7 @@ extension AWSClient {
     throws
   {
     try plan.require(.overwrite, on: [host])
-    try change("UPSERT", of: host, in: zone, address: address, ttl: 60)
+    try change(zone, by: DNSRecord.change("UPSERT", of: host, address: address, ttl: 60))
   }
 
   /// A new name hides a wildcard record.
@@ -84,12 +84,7 @@ extension AWSClient {
     throws
   {
     try plan.require(.create, on: [host])
-    try change("CREATE", of: host, in: zone, address: address, ttl: 5)
-  }
-
-  private func change(_ action: String, of host: String, in zone: ID<HostedZone>, address: String, ttl: Int) throws {
-    let record: String = "Name=\(host),Type=A,TTL=\(ttl),ResourceRecords=[{Value=\(address)}]"
-    try change(zone, by: "Changes=[{Action=\(action),ResourceRecordSet={\(record)}}]")
+    try change(zone, by: DNSRecord.change("CREATE", of: host, address: address, ttl: 5))
   }
 
   private func change(_ zone: ID<HostedZone>, by batch: String) throws {

@@ -147,7 +147,7 @@ package struct MetadataOptions: Decodable, Sendable {
 
 /// The result of one of EC2's status checks (EC2 API reference, InstanceStatusSummary).
 package enum StatusCheck: String, OpenEnum {
-  case ok, impaired, initializing, unknown
+  case impaired, initializing, unknown
 }
 
 extension AWSClient {

@@ -29,9 +29,10 @@ package struct DNSRecord: Decodable, Sendable {
 
   package var host: String { plain(name) }
   /// The change that deletes it, in the CLI's shorthand syntax; only for an A record with one address.
-  package var deletion: String {
-    let record: String = "Name=\(host),Type=A,TTL=\(ttl ?? 0),ResourceRecords=[{Value=\(values.first ?? "")}]"
-    return "Changes=[{Action=DELETE,ResourceRecordSet={\(record)}}]"
+  package var deletion: String { Self.change("DELETE", of: host, address: values.first ?? "", ttl: ttl ?? 0) }
+
+  static func change(_ action: String, of host: String, address: String, ttl: Int) -> String {
+    "Changes=[{Action=\(action),ResourceRecordSet={Name=\(host),Type=A,TTL=\(ttl),ResourceRecords=[{Value=\(address)}]}}]"
   }
 
   package var isAddress: Bool { type == "A" }

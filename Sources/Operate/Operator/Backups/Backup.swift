@@ -60,7 +60,7 @@ struct Backup {
   /// Groups the snapshots and set-aside volumes into backups, oldest first.
   static func all(snapshots: [Snapshot], inventory: Inventory) -> [Backup] {
     let cluster: ClusterDescription = inventory.cluster
-    let own: [Snapshot] = snapshots.filter { cluster.hasSameID(as: $0) && $0.state == .completed }
+    let own: [Snapshot] = snapshots.filter { $0.state == .completed }
     // A repeated `delete` takes a volume's snapshot again, and a restore uses the first part of each broker.
     let finals: [Part] = own.sorted { $0.startTime > $1.startTime }.compactMap { snapshot in
       snapshot.finalTime.flatMap { Part(snapshot, kind: .final, of: $0) }
@@ -92,9 +92,7 @@ struct Backup {
   /// The snapshots that start within one hour of a day form one backup (Data Lifecycle Manager API reference, CreateRule).
   private static func dailyParts(of snapshots: [Snapshot]) -> [Part] {
     var runs: [[Snapshot]] = []
-    for snapshot in snapshots.filter({ $0.backupTag != nil && $0.taggedBroker != nil }).sorted(by: {
-      $0.startTime < $1.startTime
-    }) {
+    for snapshot in snapshots.filter({ $0.backupTag != nil }).sorted(by: { $0.startTime < $1.startTime }) {
       if let run: [Snapshot] = runs.last, run[0].startTime.day == snapshot.startTime.day,
         snapshot.startTime.minutes(since: run[0].startTime) < 60,
         !run.contains(where: { $0.volumeID == snapshot.volumeID })

@@ -123,7 +123,6 @@ final class Draft: Situated {
   }
 
   private func confirmOwnership() throws {
-    let console: Console = context.console
     console.log(
       "A cluster named \(cluster.name) exists, but it was not launched from this directory. If it is not yours, choose a different name."
     )
@@ -143,8 +142,7 @@ final class Draft: Situated {
       if needs.unattended.contains(classification.ownership) { return }
     }
     let facts: [History.Fact] =
-      [.place(account: context.account, region: context.region)]
-      + (classification.mayHaveRun ? [.launched(cluster.brokers)] : []) + records.confirmation
+      [context.place] + (classification.mayHaveRun ? [.launched(cluster.brokers)] : []) + records.confirmation
     throw Failure(
       "cannot verify that the cluster is yours. If it is, run: \(Self.command(printing: facts)) > \(historyPath)"
     )

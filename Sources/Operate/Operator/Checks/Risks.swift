@@ -112,7 +112,7 @@ struct Risks: Planning {
 extension Context {
   /// The history's line for the rendered files.
   ///
-  /// Earlier versions have recorded the hash of this same text.
+  /// Existing histories hold the hash of exactly this text, so its format must not change.
   func retention() throws -> History.Fact {
     let variables: [Mapping.Entry] =
       try files.composeFile(of: cluster.brokers[0]).document["services", "broker", "environment"]?.mapping?.entries

@@ -108,8 +108,7 @@ struct StatusCommand: Command {
     let versions: [Substring] = try context.nodes.call(.printMetadataVersions, on: instance).outputText.lastLine
       .bytewise.split(separator: " ")
     guard versions.count == 2 else {
-      return cluster.stage?.name == "upgrade-release"
-        ? "Note: could not check whether the upgrade is finalized. \(advice)" : nil
+      return cluster.isUpgradingRelease ? "Note: could not check whether the upgrade is finalized. \(advice)" : nil
     }
     let (supported, finalized): (Substring, Substring) = (versions[0], versions[1])
     guard finalized != supported, "\(command) ".bytewise.contains(" \(supported) ") else { return nil }

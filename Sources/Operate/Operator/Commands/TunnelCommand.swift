@@ -92,14 +92,8 @@ struct TunnelCommand: Command {
     in inventory: Inventory,
     context: Context
   ) throws -> String {
-    let instance: Instance = try context.runningMember(in: inventory).instance
     // Fetching the settings runs a command on a node, which the developer's policy denies.
-    let trial: ProcessResult = try context.nodes.run(
-      "true",
-      on: instance,
-      seconds: context.effects.timeLimit(atMost: 30),
-      isLive: false
-    )
+    let trial: ProcessResult = try context.run("true", on: context.runningMember(in: inventory), seconds: 30)
     var files: ClientFiles =
       trial.errorText.bytewise.contains("AccessDenied") && !trial.isSuccess
       ? try savedFiles(of: user, in: context)

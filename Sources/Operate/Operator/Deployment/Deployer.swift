@@ -123,7 +123,7 @@ final class Deployer {
     try tags?.apply(in: execution)
   }
 
-  /// Gives each broker that has no volume a blank one, unless the deployment or the launch template does.
+  /// Gives a blank volume to each of these brokers that has none, unless Terraform or the launch template does.
   func createBlankVolumes(for brokers: [Int], in execution: Execution) throws {
     if execution.cluster.lifecycle.tool != .terraform { try execution.createBlankVolumes(for: brokers) }
   }

@@ -3,7 +3,6 @@ import Catalog
 import Operations
 import Platform
 
-/// Chooses the instance that a command talks to.
 extension Context {
   func inventory() throws -> Inventory { try Inventory.load(of: cluster, from: aws) }
 
@@ -73,7 +72,7 @@ extension Context {
   /// The instance of the first broker that is up, or else any running one, whose error the caller can then report.
   func servingMember(in inventory: Inventory) throws -> Member {
     for broker in cluster.brokers where cluster.brokers.count > 1 {
-      guard let member: Member = inventory.running.first(where: { $0.broker == broker }) else { continue }
+      guard let member: Member = inventory.runningMember(of: broker) else { continue }
       if try nodes.call(.isRegistered(broker: broker), on: member.instance).isSuccess { return member }
     }
     return try runningMember(in: inventory)

@@ -174,7 +174,7 @@ struct Inventory: Sendable {
   /// The backup whose restore was interrupted after it had set the data volumes aside.
   var pendingRestore: String? {
     let restored: [(tag: RestoreTag, volume: EBSVolume)] = restoreVolumes.filter { $0.tag.role == .new }
-    guard Set(dataVolumes.map(\.volume.id)).isSubset(of: restored.map(\.volume.id)) else { return nil }
+    guard Set(dataVolumeIDs).isSubset(of: restored.map(\.volume.id)) else { return nil }
     let holdsOldVolume: Bool = restoreVolumes.contains { tag, volume in
       tag.role == .old && members.contains { $0.id == volume.instance }
     }

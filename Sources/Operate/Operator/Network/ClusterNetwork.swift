@@ -122,7 +122,7 @@ struct ClusterNetwork: Sendable {
     do {
       return try call(vpc)
     } catch let error as AWSError
-      where ["InvalidVPCId", "NotAuthorizedException", "not owned"].contains(where: error.has)
+      where error.has(anyOf: "InvalidVPCId", "NotAuthorizedException", "not owned")
     {
       throw AWSError(
         message: "\(error.message)\n\(vpc) may belong to another account. \(Self.sharedVPCAdvice)",

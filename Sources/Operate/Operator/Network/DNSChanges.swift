@@ -2,14 +2,12 @@ import AWS
 import Operations
 
 /// Points the brokers' host names to their instances, for a cluster whose nodes don't do that themselves.
-struct DNSChanges {
-  private let planned: Situation
+struct DNSChanges: Situated {
+  /// As it was planned.
+  let situation: Situation
   private var zone: ID<HostedZone>?
   /// The addresses that were last written or printed.
   private var published: [String] = []
-
-  private var context: Context { planned.context }
-  private var cluster: ClusterDescription { planned.cluster }
 
   /// Plans each DNS record of these nodes that is missing or outdated; nil if the nodes write them.
   ///
@@ -21,7 +19,7 @@ struct DNSChanges {
     planningIn draft: Draft
   ) throws {
     guard draft.cluster.dns.isWrittenByOperator, !nodes.isEmpty else { return nil }
-    (planned, zone) = (draft.situation, try draft.network.zoneID())
+    (situation, zone) = (draft.situation, try draft.network.zoneID())
     guard zone != nil || createsZone else {
       let hosts: [String] = cluster.nodes.map(\.host)
       draft.plan.allow(
@@ -54,7 +52,7 @@ struct DNSChanges {
       execution.inventory.members(of: node.broker).compactMap(\.instance.privateAddress).map { (node.host, $0) }
     }
     if wanted.isEmpty || wanted.map(\.address) == published { return }
-    zone = try zone ?? planned.network.zoneID() ?? createZoneIfWanted(in: execution)
+    zone = try zone ?? network.zoneID() ?? createZoneIfWanted(in: execution)
     if let zone {
       let claims: HostNameClaims = try HostNameClaims(in: zone, of: execution.situation)
       for (host, address) in wanted where try claims.addresses(of: host) != [address] {
@@ -70,13 +68,13 @@ struct DNSChanges {
   private func createZoneIfWanted(in execution: Execution) throws -> ID<HostedZone>? {
     guard context.console.isInteractive, let domain: String = cluster.dns.domain else { return nil }
     context.console.log(
-      "\(try planned.network.dnsVPC()) has no private hosted zone for \(domain). Creating one would hide that domain's other DNS records inside the VPC."
+      "\(try network.dnsVPC()) has no private hosted zone for \(domain). Creating one would hide that domain's other DNS records inside the VPC."
     )
     let isWanted: Bool =
       try cluster.dns.isDomainShared
       ? context.console.ask("No application in the VPC could resolve them. To create it anyway, type the domain:")
         == domain
       : context.console.confirms("Create it?")
-    return isWanted ? try planned.network.createZone(for: domain, in: execution) : nil
+    return isWanted ? try network.createZone(for: domain, in: execution) : nil
   }
 }

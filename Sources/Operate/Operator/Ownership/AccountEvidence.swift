@@ -37,9 +37,7 @@ struct AccountEvidence: Evidence {
   func snapshots() throws -> [Snapshot]? { try context.unlessDenied(checking: "snapshots", context.snapshots) }
 
   func hasUntaggedVolume() throws -> Bool {
-    let missing: Set<ID<EBSVolume>> = Set(records.recorded(.volume).map(ID.init)).subtracting(
-      inventory.dataVolumes.map(\.volume.id)
-    )
+    let missing: Set<ID<EBSVolume>> = Set(records.recorded(.volume).map(ID.init)).subtracting(inventory.dataVolumeIDs)
     return try context.aws.volumes(missing.sorted()).contains(where: \.exists)
   }
 

@@ -158,7 +158,7 @@ extension Records {
   private func brokersThatHadVolumes(_ evidence: some Evidence) throws -> [Int]? {
     let volumes: Set<String> = Set(recorded(.volume))
     guard isHistoryComplete, !volumes.isEmpty, !hasStrayVolumes, let snapshots: [Snapshot] = try evidence.snapshots(),
-      volumes.isSubset(of: (inventory.dataVolumes.map(\.volume.id) + snapshots.map(\.volumeID)).map(\.description))
+      volumes.isSubset(of: (inventory.dataVolumeIDs + snapshots.map(\.volumeID)).map(\.description))
     else { return nil }
     let brokers: [Int] = cluster.brokers.filter { broker in
       !inventory.dataVolumes(of: broker).isEmpty

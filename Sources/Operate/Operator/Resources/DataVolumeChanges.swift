@@ -73,7 +73,7 @@ struct DataVolumeChanges {
       do {
         try context.aws.modify(volume, to: settings)
       } catch let error as AWSError
-        where ["ModificationRate", "IncorrectModificationState", "OPTIMIZING"].contains(where: error.has)
+        where error.has(anyOf: "ModificationRate", "IncorrectModificationState", "OPTIMIZING")
       {
         context.console.log(
           "Broker \(broker): EBS cannot modify \(volume) again yet. Run \(context.deployingCommand) later. \(error.message)"

@@ -2,7 +2,7 @@ import AWS
 import Catalog
 import Operations
 
-/// Keeps the tags of the data volumes up to date that backups depend on.
+/// Updates the tags of the data volumes that backups depend on.
 ///
 /// The backup policy selects volumes by one. The other records which settings the data requires: snapshots copy it, and `restore`
 /// compares it.

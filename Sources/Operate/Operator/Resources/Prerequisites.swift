@@ -3,7 +3,6 @@ import Operations
 
 /// All that a launch template and its user-data refer to, apart from the data volumes.
 struct Prerequisites {
-  private let situation: Situation
   let roles: NodeRoleChanges
   private let bundle: Bundle?
   private let authority: AuthorityChanges?
@@ -18,7 +17,7 @@ struct Prerequisites {
     reservesNames: Bool,
     beside untagged: [UntaggedInstance]
   ) throws {
-    (situation, self.authority) = (draft.situation, authority)
+    self.authority = authority
     zone = try HostedZoneChanges(planningIn: draft, reservesNames: reservesNames, beside: untagged)
     roles = try NodeRoleChanges(planningIn: draft, zone: zone.id)
     bundle = Bundle(in: draft.context)
@@ -48,8 +47,8 @@ struct Prerequisites {
 
   /// Recording another team's network would erase the contradiction.
   private func recordVPC(in execution: Execution) throws {
-    let (vpc, records): (ID<VPC>, Records) = (try situation.network.vpc(), execution.records)
-    guard situation.classification.ownership != .disputed, vpc != records.recordedVPC,
+    let (vpc, records): (ID<VPC>, Records) = (try execution.network.vpc(), execution.records)
+    guard execution.classification.ownership != .disputed, vpc != records.recordedVPC,
       records.inventory.members.isEmpty || records.instanceVPCs.contains(vpc)
     else { return }
     if let earlier: ID<VPC> = records.recordedVPC { try execution.forget(records.fact(.vpc, earlier)) }

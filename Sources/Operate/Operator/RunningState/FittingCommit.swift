@@ -36,7 +36,7 @@ struct FittingCommit {
         return nil
       }
     }
-    /// Before there was a description, the script had the settings.
+    /// A commit without a description has the settings in its script.
     func settings(in commit: String) throws -> (requirements: String?, stage: String?, number: Int?) {
       if let json: [UInt8] = try git("show", "\(commit):./\(ClusterDescription.path)")?.output,
         let cluster: ClusterDescription = try? ClusterDescription.decoding(json)

@@ -62,7 +62,7 @@ struct Upkeep: Sendable {
   }
 
   @Sendable private func onNewestBackup() throws -> Messages {
-    switch try Lookup({ try context.aws.snapshots(tagged: cluster.nameTag) }) {
+    switch try Lookup(context.snapshots) {
     case .unknown(let error): Messages(errors: [error.message])
     case .known(let snapshots):
       Messages(

@@ -25,7 +25,7 @@ struct StackTemplate {
     document.descendants.filter { $0["Key"]?.text == key }.compactMap { $0["Value"]?.text }
   }
 
-  /// The words that look like ARNs.
+  /// The values that are ARNs.
   var arns: [String] { document.leaves.compactMap(\.text).filter { $0.bytewise.hasPrefix("arn:") } }
 
   var hasPermissionsBoundary: Bool { document.descendants.contains { $0["PermissionsBoundary"] != nil } }

@@ -10,7 +10,7 @@ import YAML
 final class TerraformProvisioner: Provisioner {
   /// Terraform must never destroy these.
   ///
-  /// Before a deletion they are removed from its state.
+  /// Before a deletion or a restore, they are removed from its state.
   private static let retained: String = "aws_ebs_volume[.]|aws_kms_key"
   private static let rootModule: String = "terraform"
   private static let groupType: String = "aws_autoscaling_group"
