@@ -59,7 +59,7 @@ dist-test: dist plain ## unpack the executable that `make dist` packs, compare i
 	Tests/Harnesses/Distribution/compare $(plain) $(unpacked)
 	Benchmarks/instructions.py $(unpacked)
 
-# SCENARIOS: scenario names, or `fast` for those that CI runs. The default is all of them. QEMU=1: boot virtual machines, not containers.
+# SCENARIOS: scenario names, or `fast` for those that CI samples. The default is all of them. QEMU=1: boot virtual machines, not containers.
 boot-test: plain boot-tools ## boot the user-data under systemd-nspawn (uses sudo; SCENARIOS="reboot power-cut" or fast)
 	Tests/Harnesses/RealKafka/boot $(if $(QEMU),--qemu) $(SCENARIOS) | tee .build/boot-test.log
 

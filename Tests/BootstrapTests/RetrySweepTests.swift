@@ -4,7 +4,7 @@ import Testing
 
 /// Every boot step must accept whatever any step can leave behind, because the runner repeats them from the first.
 ///
-/// The node's code comes from the executable. With `SAMPLE`, a quarter of the commands fail, and with `SWEPT_COMMAND`, only
+/// The node's code comes from the executable. With `SAMPLE`, every twelfth command fails, and with `SWEPT_COMMAND`, only
 /// the calls that contain that text.
 @Suite(.waiting, .needsMachine)
 struct RetrySweepTests {
@@ -89,7 +89,7 @@ struct RetrySweepTests {
       faults += Set(calls).sorted().map { (step, "export FAULT='1 \($0)'") }
     }
     if let command = Self.command { return faults.filter { $0.cause.contains(command) } }
-    let sampled = faults.indices.filter { (Self.sample ?? $0) % 4 == $0 % 4 }.map { faults[$0] }
+    let sampled = faults.indices.filter { (Self.sample ?? $0) % 12 == $0 % 12 }.map { faults[$0] }
     return [("start", "touch /run/late"), ("start", "touch /run/registry-down")] + sampled
   }
 

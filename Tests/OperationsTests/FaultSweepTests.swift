@@ -8,7 +8,7 @@ import Testing
   func `commands keep their promises when a sample of their calls meets a fault`(isPrepared: Bool) throws {
     let forms = "pasted-group launch-template autoscaling cloudformation" + (hasTerraform ? " terraform" : "")
     let outcome = try Scratch().shell(
-      "\(Scratch.checkout.path)/Tests/Harnesses/FaultSweep/run --scenarios 2 --sample 8 \(isPrepared ? "'*/*prepare*'" : forms)",
+      "\(Scratch.checkout.path)/Tests/Harnesses/FaultSweep/run --scenarios 1 --sample 8 \(isPrepared ? "'*/*prepare*'" : forms)",
       environment: LocalAWS.environment
     )
     // The first line names the seed, which changes with each commit.

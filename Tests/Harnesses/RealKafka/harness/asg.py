@@ -128,7 +128,7 @@ def prod_pasted(lab):
 
 
 @scenario("asg", "three instances of the committed gzip file claim their volumes, take their ids from them, and write their DNS records", profile="asg",
-          fast=True)
+          samples=(2,))
 def asg(lab):
     checks.need_client()
     account = Account(lab)
@@ -136,7 +136,7 @@ def asg(lab):
         return account, check_cluster(lab, [account.start(node, slot) for slot, node in enumerate(lab.profile.nodes)])
 
 
-@scenario("asg-replaced", "the group's next instance has another address, and takes over volume, id, host name and records", after="asg", fast=True)
+@scenario("asg-replaced", "the group's next instance has another address, and takes over volume, id, host name and records", after="asg", samples=(2,))
 def asg_replaced(lab, state):
     account, machines = state
     first, old, _ = machines

@@ -135,5 +135,5 @@ def in_group(lab: Lab, state: tuple[Account, list[Machine]], seed: int) -> None:
 SUMMARY = "after a stalled volume and random faults, every acknowledged record is read back, and all nodes are healthy"
 # An odd seed stalls the volume of the quorum's leader.
 SEED = int(os.environ.get("FAULT_SEED", 1))
-scenario("prod-faults", SUMMARY, after="prod", fast=True)(partial(write_through_faults, seed=SEED, replace=replace_instance))
+scenario("prod-faults", SUMMARY, after="prod", samples=(0,))(partial(write_through_faults, seed=SEED, replace=replace_instance))
 scenario("asg-faults", SUMMARY, after="asg")(partial(in_group, seed=SEED + 1))

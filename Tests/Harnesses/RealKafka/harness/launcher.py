@@ -29,7 +29,7 @@ def launch(words):
         places.report.mkdir(parents=True)
         sys.exit(0 if runner.run(lab.Lab(os.environ[FOLDER], places.report), words, uses_qemu) else 1)
     if os.geteuid():
-        os.execvp("sudo", ["sudo", "--preserve-env=XDG_CACHE_HOME,HOME,PROGRAM,FAULT_SEED,KAFKA_RUNTIME_CACHE",
+        os.execvp("sudo", ["sudo", "--preserve-env=XDG_CACHE_HOME,HOME,PROGRAM,FAULT_SEED,SAMPLE,KAFKA_RUNTIME_CACHE",
                            "env", f"PATH={os.environ['PATH']}", sys.executable, *sys.argv])
     images = sorted({one.image for one in chosen})
     if reason := lack(images):

@@ -8,7 +8,7 @@ from .lab import Lab
 from .machine import Machine
 from .places import has_kafka_runtime
 from .profile import settings
-from .runner import scenario
+from .runner import EVERY_SAMPLE, scenario
 from .scenarios import first_boot
 
 # A package, one of its settings files, and a command that needs both.
@@ -34,7 +34,7 @@ def register_schema(machine: Machine) -> int | None:
 
 
 @scenario("quickstart", "the committed file boots in 2 GiB with no DNS record and no role, is healthy, and accepts records and a schema",
-          profile="quickstart", fast=True)
+          profile="quickstart", samples=EVERY_SAMPLE)
 def quickstart(lab: Lab) -> Machine:
     checks.need_client()
     machine = lab.machine(cpus=1, memory=2048, has_role=False)
@@ -59,7 +59,7 @@ def moved(lab: Lab, machine: Machine) -> None:
     checks.records_are_there(lab, machine, checks.write_records(lab, machine, topic="later"), topic="later")
 
 
-@scenario("extended", "a first boot with the profile's own package, settings file and command; Compose works in the checkout", fast=True,
+@scenario("extended", "a first boot with the profile's own package, settings file and command; Compose works in the checkout", samples=(2,),
           options=settings(f"cloud_config={ADDITIONS}"))
 def extended(lab: Lab) -> Machine:
     machine = first_boot(lab)
@@ -96,7 +96,7 @@ def wait_for_space_check(machine: Machine) -> None:
 
 
 @scenario("full-volume", "a full volume stops the broker but not ZooKeeper; neither a companion, a little space nor a power loss starts it, "
-          "but releasing the reserve does", after="extended", fast=True)
+          "but releasing the reserve does", after="extended", samples=(2,))
 def full_volume(lab: Lab, machine: Machine) -> Machine:
     leave_free(machine, 1.5)
     machine.wait_for_console("stopping broker: /data is full.*delete /data/reserve")

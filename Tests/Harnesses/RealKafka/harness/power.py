@@ -117,7 +117,7 @@ def keep_all_records(lab: Lab, machine: Machine, client: Client, topic: str, rec
 
 
 @scenario("quickstart-power", "the broker loses power just after it has rolled its segments, and keeps every acknowledged record", after="quickstart",
-          fast=True)
+          samples=(2,))
 def roll_segments(lab: Lab, machine: Machine) -> None:
     client = Client(lab.profile.release, machine.node.bootstrap)
     client.create_topic("rolled", 3, 1, f"segment.ms={SEGMENT_SECONDS * 1000}")

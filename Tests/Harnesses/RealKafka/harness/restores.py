@@ -74,7 +74,7 @@ def restore(lab: Lab, user: ConnectedWorkstation, between: Callable[[list[Machin
 
 
 @scenario("tutorial-restore", "`restore` completes when the newest snapshot's node is late, and the oldest one's led all partitions",
-          after="tutorial-late", fast=True)
+          after="tutorial-late", samples=(1,))
 def restore_tutorial(lab: Lab, user: ConnectedWorkstation) -> None:
     def between(machines: list[Machine]) -> None:
         restart_leader(machines)

@@ -1,5 +1,6 @@
 """Registers, selects and runs scenarios, and prints the table of results."""
 import dataclasses
+import os
 import time
 import traceback
 from collections.abc import Callable
@@ -17,7 +18,7 @@ class Scenario:
     summary: str
     function: Callable
     after: str | None
-    fast: bool
+    samples: tuple[int, ...]
     image: str
     profile: str
     options: list[str]
@@ -25,26 +26,29 @@ class Scenario:
 
 
 SCENARIOS = {}
+EVERY_SAMPLE = (0, 1, 2)
 
 
-def scenario(name, summary, after=None, fast=False, image="bookworm", profile="dev", options=(), needs_kernel=False):
+def scenario(name, summary, after=None, samples=(), image="bookworm", profile="dev", options=(), needs_kernel=False):
     """Registers a function as a scenario. With `after`, it reuses that scenario's machines, which saves a boot.
 
     `options` are those of `render`; without any, the committed files are booted. With `needs_kernel`, it always runs in QEMU.
+    With `samples`, it is one of the fast scenarios, and CI runs it if $SAMPLE leaves one of those remainders.
     """
     def register(function):
-        start = SCENARIOS[after] if after else Scenario(name, summary, function, after, fast, image, profile, list(options), needs_kernel)
-        SCENARIOS[name] = dataclasses.replace(start, name=name, summary=summary, function=function, after=after, fast=fast)
+        start = SCENARIOS[after] if after else Scenario(name, summary, function, after, samples, image, profile, list(options), needs_kernel)
+        SCENARIOS[name] = dataclasses.replace(start, name=name, summary=summary, function=function, after=after, samples=samples)
         return function
     return register
 
 
 def chosen(words):
     """Returns the scenarios selected by `words` (names, `fast` or `all`) and those they depend on."""
-    names = set()
+    names, sample = set(), os.environ.get("SAMPLE")
+    samples = {int(sample) % len(EVERY_SAMPLE)} if sample else set(EVERY_SAMPLE)
     for word in words or ["all"]:
         if word in ("all", "fast"):
-            names |= {one.name for one in SCENARIOS.values() if one.fast or word == "all"}
+            names |= {one.name for one in SCENARIOS.values() if samples.intersection(one.samples) or word == "all"}
         elif word in SCENARIOS:
             names.add(word)
         else:

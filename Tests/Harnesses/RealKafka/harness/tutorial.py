@@ -58,7 +58,7 @@ def launch(lab: Lab, user: ConnectedWorkstation, has_registry: bool = False) -> 
 
 
 @scenario("tutorial-late", "the secured Auto Scaling group is launched with a late node, and accepts records from `connect`, Python and Java",
-          profile="orders", options=settings("delivery=[launch-template]"), fast=True)
+          profile="orders", options=settings("delivery=[launch-template]"), samples=(1,))
 def launch_with_late_node(lab: Lab) -> ConnectedWorkstation:
     """The launch times out unless it prints what the first two nodes are waiting for."""
     user = ConnectedWorkstation(lab)
