@@ -128,7 +128,7 @@ import Testing
   @Test(arguments: [
     (LaunchCommand().needs, true), (AuthorityCommand().needs, false), (StartCommand().needs, false),
   ])
-  func `launch adopts volumes that look unused, but a command that creates none does not`(needs: Needs, adopts: Bool) throws {
+  func `launch adopts volumes that look unused, but authority and start do not`(needs: Needs, adopts: Bool) throws {
     let volumes = (1...3).map { (id: Int) in FakeCluster.Disk(id: "vol-\(id)", broker: id, state: "available") }
     let account = try FakeAccount(FakeCluster(volumes: volumes), history: "resource shop history complete")
     let draft = try account.draft(of: FakeCluster.describe("delivery: [launch-template]"), needs: needs).draft

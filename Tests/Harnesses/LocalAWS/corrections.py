@@ -26,6 +26,7 @@ def install() -> None:
     reject_existing_group()
     release_addresses()
     name_stack_resources()
+    detach_from_any_instance()
 
 
 def keep_user_data():
@@ -360,3 +361,16 @@ def name_stack_resources() -> None:
                 if "Condition" not in definition or resources.lazy_condition_map[definition["Condition"]]]
 
     CloudFormationBackend.list_stack_resources = listed
+
+
+def detach_from_any_instance() -> None:
+    """The instance is optional (EC2 API, DetachVolume); moto fails without it."""
+    from moto.ec2.models.elastic_block_store import EBSBackend
+
+    detach = EBSBackend.detach_volume
+
+    def detached(self, volume_id, instance_id, device):
+        attachment = self.get_volume(volume_id).attachment
+        return detach(self, volume_id, instance_id or attachment and attachment.instance.id, device)
+
+    EBSBackend.detach_volume = detached
