@@ -9,11 +9,12 @@ import Testing
     let cluster: ProcedureTable.Cluster
 
     var testDescription: String { "\(cluster): \(row.title)\(row.variant.map { " (\($0))" } ?? "")" }
+    var deletesOrRestores: Bool { (row.title + row.script).contains(#/Delete|Restore|cluster.sh (delete|restore)/#) }
   }
 
   /// `CELLS` is a regular expression that selects cells by their description.
   ///
-  /// Otherwise `SAMPLE` selects every fifth cell. Five has no common factor with the number of clusters, so all of them take turns.
+  /// Otherwise `SAMPLE` selects every fifth cell, and all that delete or restore a cluster.
   private static let cells: [Cell] = {
     let environment = ProcessInfo.processInfo.environment
     let all = ProcedureTable.rows.flatMap { row in ProcedureTable.Cluster.allCases.map { Cell(row: row, cluster: $0) } }
@@ -21,7 +22,7 @@ import Testing
       return all.filter { $0.testDescription.contains(pattern) }
     }
     guard let sample = environment["SAMPLE"].flatMap({ Int($0) }) else { return all }
-    return all.enumerated().filter { $0.offset % 5 == sample % 5 }.map(\.element)
+    return all.enumerated().filter { $0.offset % 5 == sample % 5 || $0.element.deletesOrRestores }.map(\.element)
   }()
 
   /// The text under each heading of a page.
