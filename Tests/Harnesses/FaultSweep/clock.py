@@ -8,7 +8,8 @@ import time
 
 from call import TIME, Call
 
-ORIGIN = time.time() - 86_400
+# A stage reuses the snapshots of an interrupted run only for a day.
+ORIGIN = time.time() - 6 * 3_600
 
 
 def text(seconds: float) -> str:
