@@ -146,7 +146,8 @@ class World:
             run([server.parts / "bin/aws", "ec2", "describe-volumes", "--query", "None"], env=self.environment)
         (self.lab / "changed").unlink(missing_ok=True)
         for instance in instances:
-            if not (self.lab / instance.id).exists():
+            # With `identity: volume`, a node has its compose file only once it has claimed a volume.
+            if not (self.lab / instance.id / ("docker-compose.yml" if "/dev/sdf" in instance.block_device_mapping else "")).exists():
                 run([server.parts / "nodes/sudo", "true"], env=self.environment | {"INSTANCE": instance.id})
 
     def answer(self, call: Call, state: State) -> Answer:
