@@ -43,9 +43,11 @@ def of_new(kind: str, name: str, new: Resource, before: Inventory) -> Iterator[s
         yield from of_changed(kind, new["name"], {"rules": []}, new, before)
     elif kind in ("snapshot", "KMS key", "backup policy"):
         yield kind
+    elif kind == "parameter":
+        # The parts of a bundle are numbered. A module or stack replaces them, and shows their addresses.
+        yield re.sub(r"-\d+$", "", name) + r"|Replace (module\S*aws_ssm_parameter|\w+ \(AWS::SSM::Parameter)"
     else:
-        # The parts of a bundle are numbered.
-        yield SETTINGS.get(name) or (re.sub(r"-\d+$", "", name) if kind == "parameter" else new.get("name", name))
+        yield SETTINGS.get(name) or new.get("name", name)
 
 
 def of_changed(kind: str, name: str, old: Resource, new: Resource, after: Inventory) -> Iterator[str]:
