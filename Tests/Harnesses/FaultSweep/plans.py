@@ -44,8 +44,8 @@ def of_new(kind: str, name: str, new: Resource, before: Inventory) -> Iterator[s
     elif kind in ("snapshot", "KMS key", "backup policy"):
         yield kind
     elif kind == "parameter":
-        # The parts of a bundle are numbered. A module or stack replaces them, and shows their addresses.
-        yield re.sub(r"-\d+$", "", name) + r"|Replace (module\S*aws_ssm_parameter|\w+ \(AWS::SSM::Parameter)"
+        # The parts of a bundle are numbered. A module replaces them, and shows their addresses.
+        yield re.sub(r"-\d+$", "", name) + r"|Replace module\S*aws_ssm_parameter"
     else:
         yield SETTINGS.get(name) or new.get("name", name)
 
