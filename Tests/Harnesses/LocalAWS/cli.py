@@ -80,6 +80,9 @@ def reuse_arguments(events, operation):
         register = events.register
 
         def register_scoped(name, handler, *rest, **options):
+            # Otherwise, each call would pass through these handlers of all operations that have run.
+            if name in ("calling-command.*", "before-building-argument-table-parser"):
+                name = f"{name.removesuffix('.*')}.{self._parent_name}.{self._name}"
             register(name, lambda **event: handler(**event) if running is self else None, *rest, **options)
 
         events.register = register_scoped
