@@ -135,7 +135,7 @@ extension ClusterScriptTests {
       expiring 'service-quotas *' launch
       expiring 'dlm *' launch
       expiring 'ssm send-command*' launch
-      for call in 'ssm describe-instance-information*' 'ssm get-command-invocation*' 'ec2 describe-snapshots*'; do expiring "$call" status; done
+      for call in 'sts *' 'ssm describe-instance-information*' 'ssm get-command-invocation*' 'ec2 describe-snapshots*'; do expiring "$call" status; done
       expiring 'ssm send-command*' roll
       back_up 2026-12-20T03:00
       expiring 'ec2 wait instance-terminated*' restore --yes 2026-12-20
@@ -152,6 +152,7 @@ extension ClusterScriptTests {
       "launch at service-quotas *": Self.resumption,
       "launch at dlm *": Self.resumption,
       "launch at ssm send-command*": Self.resumption,
+      "status at sts *": Self.resumption,
       "status at ssm describe-instance-information*": Self.resumption,
       "status at ssm get-command-invocation*": Self.resumption,
       "status at ec2 describe-snapshots*": Self.resumption,
@@ -163,27 +164,5 @@ extension ClusterScriptTests {
       "other advice": "",
       "instances": "3",
     ])
-  }
-
-  // From botocore's exceptions.py and credentials.py, and the "Common errors" of the EC2, STS and Systems Manager API references.
-  @Test(
-    .enabled(if: hasAWS, missingAWS),
-    arguments: [
-      "An error occurred (ExpiredToken) when calling the GetCallerIdentity operation: The security token included in the request is expired",
-      "An error occurred (RequestExpired) when calling the DescribeVolumes operation: Request has expired.",
-      "An error occurred (AuthFailure) when calling the DescribeVolumes operation: AWS was not able to validate the provided access credentials",
-      "An error occurred (UnrecognizedClientException) when calling the GetParameter operation: The security token included in the request is invalid.",
-      "Waiter InstanceTerminated failed: Request has expired.",
-      "The SSO session associated with this profile has expired or is otherwise invalid. To refresh this SSO session run aws sso login",
-      "Error loading SSO Token: Token for my-sso does not exist",
-      "Your session has expired. Please reauthenticate using 'aws login'.",
-      "Credentials were refreshed, but the refreshed credentials are still expired.",
-      "Error when retrieving credentials from custom-process: exit status 1",
-      "Unable to locate credentials",
-    ]
-  )
-  func `every kind of expired credentials is recognized`(error: String) throws {
-    let outcome = try run("\(Self.expiring)\necho \"\(error)\" > lab/expiry; expiring 'sts *' status", "expired")
-    outcome.expectResults(["status at sts *": Self.resumption, "other advice": ""])
   }
 }

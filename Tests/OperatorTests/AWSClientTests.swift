@@ -29,9 +29,21 @@ struct AWSClientTests {
     #expect(listed.map(\.state) == [.unknown] && listed.map(\.createTime.minute) == ["2026-12-20T03:00"])
   }
 
-  @Test func `expired credentials end even a read that may fail`() {
-    #expect(throws: ExpiredCredentials.self) {
-      try Lookup { try volumes(after: .failure("An error occurred (ExpiredToken)")) }
-    }
+  // From botocore's exceptions.py and credentials.py, and the "Common errors" of the EC2, STS and Systems Manager API references.
+  @Test(arguments: [
+    "An error occurred (ExpiredToken) when calling the GetCallerIdentity operation: The security token included in the request is expired",
+    "An error occurred (RequestExpired) when calling the DescribeVolumes operation: Request has expired.",
+    "An error occurred (AuthFailure) when calling the DescribeVolumes operation: AWS was not able to validate the provided access credentials",
+    "An error occurred (UnrecognizedClientException) when calling the GetParameter operation: The security token included in the request is invalid.",
+    "Waiter InstanceTerminated failed: Request has expired.",
+    "The SSO session associated with this profile has expired or is otherwise invalid. To refresh this SSO session run aws sso login",
+    "Error loading SSO Token: Token for my-sso does not exist",
+    "Your session has expired. Please reauthenticate using 'aws login'.",
+    "Credentials were refreshed, but the refreshed credentials are still expired.",
+    "Error when retrieving credentials from custom-process: exit status 1",
+    "Unable to locate credentials",
+  ])
+  func `every kind of expired credentials ends even a read that may fail`(error: String) {
+    #expect(throws: ExpiredCredentials.self) { try Lookup { try volumes(after: .failure(error)) } }
   }
 }
