@@ -207,4 +207,4 @@ for name in ("zookeeper", "kraft"):
              after=f"blank-{name}")(elect_with_script)
 scenario("old-volume", "a blank broker that waits gets its old volume back, and no record is lost", after="blank-zookeeper")(return_volume)
 scenario("prod-blank", "all brokers stop, and the last returns with a blank volume; it waits for the election, and no record is lost", after="prod",
-         samples=(0,))(partial(lose_volume, is_crash=False, is_first=False))
+         samples=(3,))(partial(lose_volume, is_crash=False, is_first=False))

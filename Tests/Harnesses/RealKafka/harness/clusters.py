@@ -8,7 +8,7 @@ from .checks import expect, expect_match, signal, wait_for_status
 from .kafka import Client
 from .machine import Failed
 from .profile import settings
-from .runner import EVERY_SAMPLE, scenario
+from .runner import scenario
 
 
 def start_nodes(lab, count=None):
@@ -53,7 +53,7 @@ def write_more(lab, machine):
 
 
 @scenario("prod", "the three committed files form a quorum; an external client writes 10,000 records with acks=all and reads them back", profile="prod",
-          samples=EVERY_SAMPLE)
+          samples=(0, 3))
 def cluster(lab):
     return check_cluster(lab, start_nodes(lab))
 

@@ -91,7 +91,7 @@ def entrypoint(lab: Lab) -> None:
 
 
 @scenario("unnamed-container", "the status reports a crashed container that has no container_name", profile="kraft-dev",
-          options=["--upstream", str(guest / "unnamed.yml"), *settings("services=[broker]")], samples=(0,))
+          options=["--upstream", str(guest / "unnamed.yml"), *settings("services=[broker]")], samples=(4,))
 def unnamed_container(lab: Lab) -> None:
     machine = start_nodes(lab)[0]
     machine.wait_for_boot()

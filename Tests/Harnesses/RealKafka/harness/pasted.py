@@ -59,7 +59,7 @@ def moved(lab: Lab, machine: Machine) -> None:
     checks.records_are_there(lab, machine, checks.write_records(lab, machine, topic="later"), topic="later")
 
 
-@scenario("extended", "a first boot with the profile's own package, settings file and command; Compose works in the checkout", samples=(2,),
+@scenario("extended", "a first boot with the profile's own package, settings file and command; Compose works in the checkout", samples=(4,),
           options=settings(f"cloud_config={ADDITIONS}"))
 def extended(lab: Lab) -> Machine:
     machine = first_boot(lab)
@@ -96,7 +96,7 @@ def wait_for_space_check(machine: Machine) -> None:
 
 
 @scenario("full-volume", "a full volume stops the broker but not ZooKeeper; neither a companion, a little space nor a power loss starts it, "
-          "but releasing the reserve does", after="extended", samples=(2,))
+          "but releasing the reserve does", after="extended", samples=(4,))
 def full_volume(lab: Lab, machine: Machine) -> Machine:
     leave_free(machine, 1.5)
     machine.wait_for_console("stopping broker: /data is full.*delete /data/reserve")

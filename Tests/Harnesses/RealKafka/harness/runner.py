@@ -26,7 +26,7 @@ class Scenario:
 
 
 SCENARIOS = {}
-EVERY_SAMPLE = (0, 1, 2)
+EVERY_SAMPLE = (0, 1, 2, 3, 4)
 
 
 def scenario(name, summary, after=None, samples=(), image="bookworm", profile="dev", options=(), needs_kernel=False):

@@ -12,7 +12,7 @@ from .runner import Skipped, scenario
 
 # The life cycle of a single broker
 
-@scenario("dev", "the committed file formats a blank volume, and the broker starts and accepts records", samples=(0,))
+@scenario("dev", "the committed file formats a blank volume, and the broker starts and accepts records", samples=(4,))
 def first_boot(lab):
     checks.need_client()
     # One CPU avoids a kernel crash that occurs under emulation when one CPU patches code that another CPU runs.
