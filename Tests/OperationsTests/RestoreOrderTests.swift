@@ -168,7 +168,7 @@ import Testing
       \(Self.signals)
       \(isInterrupted ? "touch lab/interrupt; failed restore 2099-12-31 > /dev/null; rm lab/interrupt" : "")
       restore 2099-12-31 | cut -c -23
-      grep -o 'create-tags.*Key=kafka-broker-id,Value=.' lab/calls | grep -o '.$' | xargs
+      grep -oE 'create-tags.*kafka-broker-id\\W+Value\\W+[0-9]' lab/calls | grep -o '.$' | xargs
       echo "volumes: $(all_volumes), instances: $(instances | wc -l)"
       """,
       "cloudformation"

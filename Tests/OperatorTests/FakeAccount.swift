@@ -43,11 +43,14 @@ final class FakeAccount: @unchecked Sendable {
     if let reply = try state.withLock({ $0.replies })(request) { return reply }
     return try state.withLock { fake in
       let named = fake.volumes.indices.filter { request.arguments.contains(fake.volumes[$0].id) }
-      let tags = request.arguments.compactMap { $0.wholeMatch(of: #/Key=([^,]+)(?:,Value=(.*))?/#)?.output }
       switch operation {
-      case "create-tags", "delete-tags":
-        for index in named {
-          for (_, key, value) in tags { fake.volumes[index].setTag(String(key), to: value.map(String.init)) }
+      case "create-tags":
+        for tag in try JSONDecoder().decode([[String: String]].self, from: Data((request.arguments.last ?? "").utf8)) {
+          for index in named { fake.volumes[index].setTag(tag["Key"] ?? "", to: tag["Value"]) }
+        }
+      case "delete-tags":
+        for key in request.arguments.compactMap({ $0.wholeMatch(of: #/Key=([^,]+).*/#)?.1 }) {
+          for index in named { fake.volumes[index].setTag(String(key), to: nil) }
         }
       case "delete-volume": fake.volumes.removeAll { request.arguments.contains($0.id) }
       case "terminate-instances" where request.arguments.contains("--dry-run"): return .failure("DryRunOperation")

@@ -64,11 +64,12 @@ extension YAMLNode {
 
 /// The option that tags a new EC2 resource.
 func tagSpecification(of type: String, _ tags: [(key: String, value: String)]) -> [String] {
-  let specification: YAMLNode = [
-    "ResourceType": .string(type),
-    "Tags": .sequence(tags.map { ["Key": .string($0.key), "Value": .string($0.value)] }),
-  ]
+  let specification: YAMLNode = ["ResourceType": .string(type), "Tags": tagList(tags)]
   return ["--tag-specifications", YAMLNode.sequence([specification]).argument]
+}
+
+func tagList(_ tags: [(key: String, value: String)]) -> YAMLNode {
+  .sequence(tags.map { ["Key": .string($0.key), "Value": .string($0.value)] })
 }
 
 /// An option with its value; nothing without one.

@@ -219,8 +219,9 @@ extension AWSClient {
     try self.tag(resources, withAll: [tag])
   }
 
-  package func tag<Resource: Tagged>(_ resources: [ID<Resource>], withAll tags: [(key: String, value: String)]) throws {
-    let options: [String] = ["--tags"] + tags.map { "Key=\($0.key),Value=\($0.value)" }
+  /// The resources may be of several kinds.
+  package func tag(_ resources: [some CustomStringConvertible], withAll tags: [(key: String, value: String)]) throws {
+    let options: [String] = ["--tags", tagList(tags).argument]
     try perform(["ec2", "create-tags", "--resources"] + resources.map(\.description) + options)
   }
 

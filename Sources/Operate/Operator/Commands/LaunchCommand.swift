@@ -24,6 +24,7 @@ struct LaunchCommand: ChangingCommand {
     // Otherwise Terraform would tag them again.
     let release: Work = deployer.provisioner.planRelease(ofVolumesOf: discarded.map(\.broker), in: draft)
     try deployer.planDNS(replacing: missing, in: draft)
+    let tags: ProfileTags = ProfileTags(planningIn: draft)
     try deployer.checkFilesAreCurrent(in: draft)
 
     return { execution in
@@ -46,6 +47,7 @@ struct LaunchCommand: ChangingCommand {
       let waits: Bool = !execution.context.options.contains(.noWait)
       if waits { try waitForBrokers(new: missing, after: lost, in: execution) }
       try deployer.provisioner.finish(in: execution)
+      try tags.apply(in: execution)
       report(areBrokersUp: waits, in: execution.context)
     }
   }

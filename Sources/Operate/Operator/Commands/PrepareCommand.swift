@@ -69,6 +69,7 @@ private struct Preparation {
   private let volumes: DataVolumeChanges
   private let backups: BackupPolicyChanges
   private let tags: DataVolumeTags
+  private let profileTags: ProfileTags
 
   private var alarms: AlarmStackChanges?
 
@@ -95,6 +96,7 @@ private struct Preparation {
     volumes = DataVolumeChanges(planningIn: draft, holding: lostVolumes?.held ?? [])
     backups = try BackupPolicyChanges(planningIn: draft)
     tags = try DataVolumeTags(planningIn: draft)
+    profileTags = ProfileTags(planningIn: draft)
     draft.dns = try DNSChanges(
       of: draft.cluster.nodes.filter { !draft.inventory.members(of: $0.broker).isEmpty },
       planningIn: draft
@@ -134,6 +136,7 @@ private struct Preparation {
     }
     try alarms?.apply(in: execution)
     _ = try backupPolicy.get()
+    try profileTags.apply(in: execution)
     situation.records = execution.records
     return ConsoleSteps(
       situation: situation,

@@ -22,6 +22,7 @@ private final class Roll {
   private var unfixed: [(broker: Int, reason: String)]
   private var pulls: ImagePulls = ImagePulls()
   private var topics: TopicChanges?
+  private var tags: ProfileTags?
   private var revocation: Revocation?
   private var restoresLeaders: Bool = false
 
@@ -55,10 +56,11 @@ private final class Roll {
     topics = try TopicChanges(besideRollIn: draft)
     revocation = try Revocation(planningIn: draft)
     try UncleanElections(in: draft).plan(in: draft)
+    tags = ProfileTags(planningIn: draft)
     try planner.checkFilesAreCurrent()
     guard isDryRun else { return }
     let changesAlarms: Bool = (deployer.provisioner as? DirectProvisioner)?.changesAlarms == true
-    if areBrokersCurrent && revocation?.dropped.isEmpty != false && !changesAlarms {
+    if areBrokersCurrent && revocation?.dropped.isEmpty != false && !changesAlarms && tags?.hasChanges != true {
       draft.console.print(Self.upToDate)
     }
     topics?.report.map(draft.console.print)
@@ -139,6 +141,7 @@ private final class Roll {
     try topics?.apply(in: execution)
     if restoresLeaders { try restoreLeaders(in: execution) }
     try deployer.provisioner.finish(in: execution)
+    try tags?.apply(in: execution)
     try report(in: execution)
   }
 

@@ -131,6 +131,11 @@ struct Inventory: Sendable {
   /// The instances of the brokers that the profile no longer has.
   var removedMembers: [Member] { members.filter { $0.broker.map(cluster.brokers.contains) == false } }
 
+  /// The volumes that EC2 deletes with the members.
+  var rootVolumes: [EBSVolume] {
+    listed.volumes.filter { volume in volume.isDeletedOnTermination && members.contains { $0.id == volume.instance } }
+  }
+
   var dataVolumeIDs: [ID<EBSVolume>] { dataVolumes.map(\.volume.id) }
   /// The volumes of a restore that no broker has.
   var setAside: [(tag: RestoreTag, volume: EBSVolume)] {
