@@ -158,7 +158,7 @@ extension ClusterScriptTests {
       "status at ec2 describe-snapshots*": Self.resumption,
       "roll at ssm send-command*": Self.resumption,
       "restore at ec2 wait instance-terminated*": Self.resumption,
-      "replace at ec2 wait instance-terminated*": "1 To resume, sign in again, then run SELF launch.",
+      "replace at ec2 wait instance-terminated*": Self.resumption,
       "launch at ssm delete-parameter*":
         "0 Could not release the lock. The next command on this machine will take it over.",
       "other advice": "",

@@ -35,6 +35,19 @@ extension History {
     }
   }
 
+  /// What `replace` has set out to do.
+  package struct Replacement: Sendable {
+    /// When its plan was made, in UTC.
+    package let time: String
+    /// The broker's instance at that time.
+    package let instance: String?
+    package let isInGroup: Bool
+
+    package init(time: String, instance: String?, isInGroup: Bool) {
+      (self.time, self.instance, self.isInGroup) = (time, instance, isInGroup)
+    }
+  }
+
   /// One line.
   package struct Fact: Sendable, CustomStringConvertible {
     package let description: String
@@ -73,6 +86,14 @@ extension History {
       let groups: String? = place?.securityGroups.map { $0.isEmpty ? "None" : $0.joined(separator: ",") }
       let words: [String?] = ["network \(broker)", place?.zone, place.map { $0.subnet ?? "None" }, groups]
       return Self(description: words.compactMap(\.self).joined(separator: " "))
+    }
+
+    /// Without a replacement, it stands for any such line of the broker.
+    package static func replacing(_ broker: Int, _ replacement: Replacement? = nil) -> Self {
+      let words: String? = replacement.map {
+        " \($0.time) \($0.instance ?? "None") \($0.isInGroup ? "group" : "alone")"
+      }
+      return Self(description: "replacing \(broker)\(words ?? "")")
     }
 
     /// The hash of the last deployment's retention settings, because nothing in AWS shows those of a deleted cluster.
@@ -115,6 +136,13 @@ extension History {
         subnet: words[1] == "None" ? nil : words[1],
         securityGroups: groups?.map(String.init)
       )
+    }
+  }
+
+  /// The broker's unfinished replacements, oldest first.
+  package func replacements(of broker: Int) -> [Replacement] {
+    values(after: ["replacing", "\(broker)"]).filter { $0.count == 3 }.map {
+      Replacement(time: $0[0], instance: $0[1] == "None" ? nil : $0[1], isInGroup: $0[2] == "group")
     }
   }
 

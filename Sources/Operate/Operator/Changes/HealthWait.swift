@@ -20,6 +20,8 @@ struct HealthWait: Applying {
   func run(calm: Int? = nil, repairingBy repair: () throws -> Void = {}) throws {
     try wait(calm: calm, hint: nil, for: { try problems(ignoring: nil) }, repairingBy: repair)
     try execution.remember([.launched(cluster.brokers)])
+    // Any other command that sees all brokers up has finished an interrupted `replace`.
+    for broker in cluster.brokers where context.command != .replace { try execution.forget(.replacing(broker)) }
   }
 
   /// Waits until the cluster can do without a broker.

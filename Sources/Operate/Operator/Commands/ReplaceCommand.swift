@@ -32,33 +32,44 @@ struct ReplaceCommand: ChangingCommand {
     let difference: String? = try draft.cluster.node(broker).flatMap { node in
       try member.flatMap { try draft.difference(of: $0, as: node) }
     }
-    try planner.planReplacement(of: broker, because: difference)
-    try planner.planComposeChanges(of: broker, to: draft.context.files.composeFile(of: broker))
-    try planner.planOutage(of: broker)
+    let interrupted: InterruptedReplacement? = InterruptedReplacement(of: broker, in: draft)
+    let isResuming: Bool =
+      try hasVolume && difference == nil
+      && (member.map { try interrupted?.planKeeping($0) == true } ?? (interrupted != nil))
+    if isResuming {
+      try deployer.planInstances(for: [broker], in: draft)
+      try UncleanElections(in: draft).plan(in: draft)
+    } else {
+      try planner.planReplacement(of: broker, because: difference)
+      try planner.planComposeChanges(of: broker, to: draft.context.files.composeFile(of: broker))
+      try planner.planOutage(of: broker)
+      InterruptedReplacement.begin(of: broker, on: member, in: draft)
+    }
     try deployer.planDNS(replacing: [broker], in: draft)
     try planner.checkFilesAreCurrent()
 
     return { execution in
-      let advice: String = "Check \(execution.script) status. Running replace again would terminate the new instance."
+      let advice: String = execution.context.usualAdvice
+      let replacement: Replacement = Replacement(execution: execution, launcher: deployer.provisioner.launcher)
       if hasVolume {
         try Revocation.saveGrants(in: execution)
       } else {
         try giveBlankVolume(with: deployer, in: execution)
       }
-      // A broker that had no instance may have one by now: the deployment of a blank volume launches it, and so does a group.
-      if member != nil || hasVolume && execution.inventory.members(of: broker).isEmpty {
-        try Replacement(execution: execution, launcher: deployer.provisioner.launcher).run(
-          for: broker,
-          adviceAfterwards: advice
-        )
+      if isResuming {
+        try replacement.start(broker, isInGroup: member?.group != nil || interrupted?.isInGroup == true, advice: advice)
+      } else if member != nil || hasVolume && execution.inventory.members(of: broker).isEmpty {
+        try replacement.run(for: broker, adviceAfterwards: advice)
       } else {
+        // The broker has got an instance meanwhile: the deployment of a blank volume launches it, and so does a group.
         try HealthWait(in: execution).run()
       }
       try execution.verifyBrokers(renewed: [broker], advice: advice)
       // The volume may be a blank one from this run, or from an interrupted one.
       try execution.verify(advice: advice) { try (tags ?? deployer.tags)?.problem(in: execution) }
-      if !hasVolume { try UncleanElections(in: execution).end(in: execution) }
+      if !hasVolume || isResuming { try UncleanElections(in: execution).end(in: execution) }
       try deployer.provisioner.finish(in: execution)
+      try execution.forget(.replacing(broker))
     }
   }
 

@@ -10,17 +10,19 @@ struct Replacement: Applying {
   /// The advice is for a timeout before and after the termination.
   func run(for broker: Int, advice: String? = nil, adviceAfterwards: String) throws {
     let old: Member? = try memberIfAny(of: broker)
-    if let old { try terminate(old, of: broker, advice: advice) }
-    if context.command == .replace {
-      // Running `replace` again would terminate the new instance.
-      console.resume(by: "run \(script) launch")
-      console.warnOfFailure("To resume, run \(script) launch, and not replace again.")
+    if let old {
+      try terminate(old, of: broker, advice: advice)
+      try execution.waitForTermination(of: [old.id])
     }
-    if let old { try execution.waitForTermination(of: [old.id]) }
+    try start(broker, isInGroup: old?.group != nil, advice: adviceAfterwards)
+  }
+
+  /// Gives the broker the instance or the volume that it lacks, and waits until the cluster is healthy.
+  func start(_ broker: Int, isInGroup: Bool, advice: String) throws {
     // An Auto Scaling group launches the successor, even one that the user has created.
-    if old?.group == nil { try launcher?.launch([broker], in: execution) }
+    if !isInGroup { try launcher?.launch([broker], in: execution) }
     console.log("Broker \(broker): waiting for the new instance. This takes several minutes.")
-    try HealthWait(in: execution, advice: adviceAfterwards).run()
+    try HealthWait(in: execution, advice: advice).run()
     console.log("Broker \(broker) is up")
     guard try changesAddress(of: broker),
       let listener: ClusterDescription.Clients.InstanceListener = cluster.clients.instanceListener

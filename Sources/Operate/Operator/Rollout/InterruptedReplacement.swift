@@ -1,0 +1,65 @@
+import AWS
+import Operations
+import Platform
+import Text
+
+/// A run of `replace` that the history records as begun, but not as finished.
+struct InterruptedReplacement: Planning {
+  /// After this time, the user means the broker's current instance, whoever has launched it.
+  private static let maxHours: Int = 24
+  /// A new instance whose broker is down after this time is replaced in turn.
+  ///
+  /// A wait takes longer to time out.
+  private static let bootMinutes: Int = 30
+
+  let draft: Draft
+  private let broker: Int
+  private let attempts: [History.Replacement]
+
+  /// Whether an Auto Scaling group launches the new instance.
+  var isInGroup: Bool { attempts.last?.isInGroup == true }
+
+  init?(of broker: Int, in draft: Draft) {
+    (self.draft, self.broker) = (draft, broker)
+    attempts = draft.history.replacements(of: broker).filter {
+      (Timestamp($0.time)?.hours(before: draft.context.effects.clock.now) ?? .max) < Self.maxHours
+    }
+    if attempts.isEmpty { return nil }
+  }
+
+  /// Has the history record a replacement, if the plan is approved.
+  static func begin(of broker: Int, on member: Member?, in draft: Draft) {
+    let attempt: History.Replacement = History.Replacement(
+      time: draft.context.currentTime,
+      instance: member?.id.description,
+      isInGroup: member?.group != nil
+    )
+    draft.remember([.replacing(broker, attempt)])
+  }
+
+  /// Whether the broker has got this instance since, and can keep it.
+  func planKeeping(_ member: Member) throws -> Bool {
+    guard !attempts.contains(where: { $0.instance == "\(member.id)" }), let volume: EBSVolume = try volume(of: broker),
+      member.disk == nil || member.disk == volume.id
+    else { return false }
+    let age: Int = Timestamp(now: context.effects.clock.now).minutes(since: member.instance.launchTime)
+    if age >= Self.bootMinutes, try isKnownToBeDown() {
+      draft.plan.add("Broker \(broker) is still down on its new instance \(member.id), after \(age) minutes.")
+      return false
+    }
+    draft.plan.add(
+      "Resume the replacement of broker \(broker): keep its new instance \(member.id), and wait for it. To replace that one too, run this "
+        + "command again afterwards."
+    )
+    return true
+  }
+
+  /// A node that can't be reached proves nothing, and neither does another broker's node that sees no broker.
+  private func isKnownToBeDown() throws -> Bool {
+    let lists: [[String]] = try inventory.runningBrokers.compactMap { member in
+      let seen: [String]? = try context.answer(to: .printBrokers, from: member)?.words
+      return member.broker == broker || seen?.isEmpty == false ? seen : nil
+    }
+    return !lists.isEmpty && !lists.joined().contains("\(broker)")
+  }
+}
