@@ -4,7 +4,7 @@ import Diagnostics
 import Services
 import Text
 
-/// The client code that `cluster.sh connect` prints, with `@SERVERS@` in place of the bootstrap servers.
+/// The client code that `cluster.sh connect` saves, with `@SERVERS@` in place of the bootstrap servers.
 ///
 /// `@HOST@` stands for the address of the first, and `@USER@` for the user.
 enum ClientExamples {

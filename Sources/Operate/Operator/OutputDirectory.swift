@@ -6,6 +6,9 @@ import Text
 ///
 /// Files are opened by their paths each time, because `render` replaces the directory itself.
 struct OutputDirectory: Sendable {
+  /// The subdirectory that git ignores.
+  static let untracked: String = "secrets"
+
   /// The path of `cluster.sh`, as the user can type it.
   let script: String
   let root: String
@@ -36,6 +39,13 @@ struct OutputDirectory: Sendable {
       if error.isMissing { return [] }
       throw error
     }
+  }
+
+  /// Writes a file below `untracked`, which only the user can read.
+  func saveUntracked(_ bytes: [UInt8], as name: String) throws {
+    try makeDirectory(path(of: name.bytewise.split(separator: "/").dropLast().joined(separator: "/")), isPrivate: true)
+    try replaceFile(at: path(of: "\(Self.untracked)/.gitignore"), with: Array("*\n".utf8), isPrivate: true)
+    try replaceFile(at: path(of: name), with: bytes, isPrivate: true)
   }
 
   func description() throws -> ClusterDescription {

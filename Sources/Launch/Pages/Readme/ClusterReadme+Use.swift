@@ -32,7 +32,7 @@ extension ClusterReadme {
     let test: String =
       cluster.route == .console
       ? firstRecord(cluster)
-      : "To test the cluster, run `connect`. The command writes a record, reads it back, and prints example client code.\(isOpen ? "" : " \(settings(for: cluster))")\n\n    ./cluster.sh connect"
+      : "To test the cluster, run `connect`. The command writes a record, reads it back, and saves example client code.\(isOpen ? "" : " \(settings(for: cluster))")\n\n    ./cluster.sh connect"
     return """
       \(test)
 

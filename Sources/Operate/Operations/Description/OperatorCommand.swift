@@ -85,6 +85,7 @@ package enum OperatorCommand: String, CaseIterable, Sendable {
     case .replace:
       """
       Replace the broker's instance and keep its data volume. Nothing is terminated unless all other brokers are in sync.
+      If interrupted, run it again in the same directory to resume.
       --blank-volumes allows a blank volume if the broker's data volume is lost.
       """
     case .restore:
@@ -126,7 +127,7 @@ package enum OperatorCommand: String, CaseIterable, Sendable {
       """
     case .connect:
       """
-      Produce and consume a test record, then print connection settings for applications.
+      Produce and consume a test record, print the connection settings, and save example code for applications below secrets.
       On a secured cluster, log in as the user, and save its client settings in secrets/USER, which git ignores. This runs as root on a
       node, so anyone who may run it can read the certificate authority (CA).
       """

@@ -19,7 +19,7 @@ struct ClientFiles {
   /// By file name.
   private var contents: [String: [UInt8]]
 
-  static func directory(of user: String) -> String { "secrets/\(user)" }
+  static func directory(of user: String) -> String { "\(OutputDirectory.untracked)/\(user)" }
 
   /// The only names that are read or written, because a node creates the archive.
   private static func names(for user: String) -> [String] {
@@ -121,11 +121,9 @@ struct ClientFiles {
   /// Writes the files where git ignores them, and returns their directory.
   @discardableResult
   func save(in output: OutputDirectory, subdirectory: String? = nil) throws -> String {
-    let directory: String = output.path(of: Self.directory(of: user) + (subdirectory.map { "/\($0)" } ?? ""))
-    try makeDirectory(directory, isPrivate: true)
-    try replaceFile(at: output.path(of: "secrets/.gitignore"), with: Array("*\n".utf8), isPrivate: true)
-    for (name, bytes) in contents { try replaceFile(at: "\(directory)/\(name)", with: bytes, isPrivate: true) }
-    return directory
+    let directory: String = Self.directory(of: user) + (subdirectory.map { "/\($0)" } ?? "")
+    for (name, bytes) in contents { try output.saveUntracked(bytes, as: "\(directory)/\(name)") }
+    return output.path(of: directory)
   }
 }
 

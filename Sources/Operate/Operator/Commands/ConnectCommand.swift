@@ -48,7 +48,11 @@ struct ConnectCommand: Command {
         "\nThe examples use the addresses that port \(port) advertises. They can change when an instance is stopped or replaced."
       )
     }
-    console.print(filledIn(clients.examples))
+    let path: String = "\(user.map { ClientFiles.directory(of: $0.name) } ?? OutputDirectory.untracked)/examples.txt"
+    try context.directory.saveUntracked(Array("\(filledIn(clients.examples))\n".utf8), as: path)
+    console.print(
+      "\nThe client code for Java, Spring Boot, Python and Node.js is in \(context.directory.path(of: path))"
+    )
     return 0
   }
 

@@ -1,4 +1,4 @@
-"""Applications of the tutorial's cluster, with what `cluster.sh connect` prints and saves."""
+"""Applications of the tutorial's cluster, with what `cluster.sh connect` saves."""
 import re
 import time
 
@@ -22,7 +22,7 @@ producer.flush()
 """
 
 
-@scenario("tutorial-avro", "the printed Python code writes Avro while the first registry is silent, but not without its certificate",
+@scenario("tutorial-avro", "the example Python code writes Avro while the first registry is silent, but not without its certificate",
           profile="orders", options=settings("delivery=[launch-template]"))
 def write_avro(lab: Lab) -> None:
     user = tutorial.launch(lab, ConnectedWorkstation(lab), has_registry=True)

@@ -1,4 +1,4 @@
-"""Runs the client code that `cluster.sh connect` prints, unedited, as a producer and a consumer in Java and in Python."""
+"""Runs the client code that `cluster.sh connect` saves, unedited, as a producer and a consumer in Java and in Python."""
 import collections
 import contextlib
 import json
@@ -25,7 +25,7 @@ def example(printed: str, title: str) -> str:
 
 
 def rendered(output: pathlib.Path, servers: str) -> str:
-    """What `connect` would print for the cluster in this output directory."""
+    """What `connect` would save for the cluster in this output directory."""
     lines = json.loads((output / "operator.json").read_text())["clients"]["examples"]
     return "".join(f"{line}\n" for line in lines).replace("@SERVERS@", servers)
 

@@ -37,9 +37,10 @@ def launch(lab: Lab, user: ConnectedWorkstation, has_registry: bool = False) -> 
         user.read_files()
     with user.followed():
         expect_match(user.run("tutorial", "launch"), "^All brokers are up", "the launch")
-        user.examples = user.run("tutorial", "connect")
-        expect_match(user.examples, r"read it back.\nLogged in as client", "the first record")
-        expect("The certificate of client is valid until" in user.examples, has_registry, "whether the client has a certificate")
+        printed = user.run("tutorial", "connect")
+        user.examples = (user.secrets("client") / "examples.txt").read_text()
+        expect_match(printed, r"read it back.\nLogged in as client", "the first record")
+        expect("The certificate of client is valid until" in printed, has_registry, "whether the client has a certificate")
         user.run("tutorial", "topic")
         application = [examples.PYTHON, "-c", manual.block("docs/tutorial.md", "application")]
         expect(sh(*application, cwd=user.secrets("client")), "written\n", "the application's output")
