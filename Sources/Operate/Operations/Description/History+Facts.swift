@@ -89,7 +89,7 @@ extension History {
     }
 
     /// Without a replacement, it stands for any such line of the broker.
-    package static func replacing(_ broker: Int, _ replacement: Replacement? = nil) -> Self {
+    package static func replacement(of broker: Int, _ replacement: Replacement? = nil) -> Self {
       let words: String? = replacement.map {
         " \($0.time) \($0.instance ?? "None") \($0.isInGroup ? "group" : "alone")"
       }

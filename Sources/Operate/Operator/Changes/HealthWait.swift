@@ -21,7 +21,7 @@ struct HealthWait: Applying {
     try wait(calm: calm, hint: nil, for: { try problems(ignoring: nil) }, repairingBy: repair)
     try execution.remember([.launched(cluster.brokers)])
     // Any other command that sees all brokers up has finished an interrupted `replace`.
-    for broker in cluster.brokers where context.command != .replace { try execution.forget(.replacing(broker)) }
+    for broker in cluster.brokers where context.command != .replace { try execution.forget(.replacement(of: broker)) }
   }
 
   /// Waits until the cluster can do without a broker.

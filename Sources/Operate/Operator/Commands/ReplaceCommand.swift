@@ -69,7 +69,7 @@ struct ReplaceCommand: ChangingCommand {
       try execution.verify(advice: advice) { try (tags ?? deployer.tags)?.problem(in: execution) }
       if !hasVolume || isResuming { try UncleanElections(in: execution).end(in: execution) }
       try deployer.provisioner.finish(in: execution)
-      try execution.forget(.replacing(broker))
+      try execution.forget(.replacement(of: broker))
     }
   }
 

@@ -34,7 +34,7 @@ struct InterruptedReplacement: Planning {
       instance: member?.id.description,
       isInGroup: member?.group != nil
     )
-    draft.remember([.replacing(broker, attempt)])
+    draft.remember([.replacement(of: broker, attempt)])
   }
 
   /// Whether the broker has got this instance since, and can keep it.
