@@ -60,6 +60,6 @@ struct InterruptedReplacement: Planning {
       let seen: [String]? = try context.answer(to: .printBrokers, from: member)?.words
       return member.broker == broker || seen?.isEmpty == false ? seen : nil
     }
-    return !lists.isEmpty && !lists.joined().contains("\(broker)")
+    return !lists.isEmpty && !lists.joined().contains(broker.description)
   }
 }
