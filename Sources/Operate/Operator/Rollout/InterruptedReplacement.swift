@@ -5,7 +5,7 @@ import Text
 
 /// A run of `replace` that the history records as begun, but not as finished.
 struct InterruptedReplacement: Planning {
-  /// After this time, the user means the broker's current instance, whoever has launched it.
+  /// After this time, `replace` starts a new replacement.
   private static let maxHours: Int = 24
   /// A new instance whose broker is down after this time is replaced in turn.
   ///
