@@ -83,15 +83,15 @@ struct StatusTests {
       ),
       (
         "echo kafka-2.example.internal/2181 > /unreachable",
-        "ZooKeeper at kafka-2.example.internal:2181 is not in a quorum. Do not restart or replace this node."
+        "ZooKeeper at kafka-2.example.internal:2181 is not in a quorum. Before a restart, find the sick node."
       ),
       (
         "echo 'b:1 (id: 2 rack: a) -> ERROR: time-out' >> /brokers",
-        "broker 2 is registered, but does not respond. Do not restart or replace this node."
+        "broker 2 is registered, but does not respond. Before a restart, find the sick node."
       ),
       (
         "printf '\\tTopic: a\\tPartition: 0\\tLeader: none\\tReplicas: 2\\tIsr: \\n' > /list",
-        "1 of 1 partitions have no leader. Do not restart or replace this node."
+        "1 of 1 partitions have no leader. Before a restart, find the sick node."
       ),
       (
         "rm /etc/kafka-node/docker-compose.yml",
@@ -109,11 +109,11 @@ struct StatusTests {
       ),
       (
         "echo 'exit 1' > /commands/kafka-topics",
-        "partitions are unknown, because kafka-topics failed. Do not restart or replace this node."
+        "partitions are unknown, because kafka-topics failed. Before a restart, find the sick node."
       ),
       (
         "printf '\\tTopic: a\\tPartition: %s\\tLeader: 1\\tReplicas: 1,2\\tIsr: %s\\n' 0 1,2 1 2 2 '' > /list",
-        "2 of 3 partitions are under-replicated. Do not restart or replace this node."
+        "2 of 3 partitions are under-replicated. Before a restart, find the sick node."
       ),
     ]
   )

@@ -1033,7 +1033,7 @@ write_files:
       check_kafka "$@" | sed -E '
         s/^this ([a-z]*).*/&. If that lasts while the other nodes work: sudo docker restart \1/
         t
-        s/$/. Do not restart or replace this node./'
+        s/$/. Before a restart, find the sick node./'
     }
     check_kafka() {
       if [ "$1" = false ]; then

@@ -167,7 +167,7 @@ def frozen_controller(lab):
         checks.signal(machines[0], "STOP", "controller")
         wait_for_metric(1, "0.0")
         wait_for_metric(2, "1.0")
-        checks.expect_match(checks.problems(machines[1]), "^controller 10001 is not in a quorum. Do not restart or replace this node", "another node's status")
+        checks.expect_match(checks.problems(machines[1]), "^controller 10001 is not in a quorum. Before a restart, find the sick node", "another node's status")
         checks.expect_match(checks.problems(machines[0]), "^this controller is not in a quorum.* sudo docker restart controller$", "the node's status")
         machines[0].out("docker restart -t 1 controller")
         checks.wait_for_status(machines[0], "^healthy$")

@@ -73,7 +73,7 @@ find_problems() {
   check_kafka "$@" | sed -E '
     s/^this ([a-z]*).*/&. If that lasts while the other nodes work: sudo docker restart \1/
     t
-    s/$/. Do not restart or replace this node./'
+    s/$/. Before a restart, find the sick node./'
 }
 
 # check_kafka IS_UP REPLIES
