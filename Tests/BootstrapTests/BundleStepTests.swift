@@ -136,7 +136,7 @@ private final class ParameterRecorder: ProcessRunner {
     )
     try scratch.write(bundle, to: "bundle.sh")
     let directory = OutputDirectory(script: "\(scratch.url.path)/cluster.sh")
-    let aws = AWSClient(runner: recorder, environment: [:]) { _ in }
+    let aws = AWSClient(runner: recorder, environment: [:])
     let (effects, console) = (
       Effects(processes: recorder, clock: local, terminal: local, environment: [:]), Console(local)
     )

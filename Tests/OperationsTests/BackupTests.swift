@@ -281,8 +281,9 @@ extension ClusterScriptTests {
         policy=$(aws dlm get-lifecycle-policies --target-tags kafka-backup=run-backed-up --query 'Policies[].PolicyId' --output text)
         aws dlm get-lifecycle-policy --policy-id $policy | grep -oE '"Interval": '$days | named retention
       done
-      # Only the plan's call fails.
-      echo 'if [ $2 = get-lifecycle-policy ]; then rm $LAB/replies; echo "An error occurred (InternalServerException)" >&2; exit 254; fi' > lab/replies
+      # Only the plan's calls fail.
+      : > lab/said
+      echo 'if [ $2 = get-lifecycle-policy ] && ! grep -q ^Plan $LAB/said; then echo "An error occurred (InternalServerException)" >&2; exit 254; fi' > lab/replies
       draw --set backup.days=1
       failed cluster launch --no-wait | grep -o 'the plan did not show' | named 'failed plan'
       aws dlm get-lifecycle-policy --policy-id $policy | grep -o '"Interval": 30' | named 'retention after the failure'

@@ -85,7 +85,7 @@ extension ClusterScriptTests {
         region=eu-west-1 > home/.aws/config
       printf '%s\\n' '[toplevel]' 'sts = !echo alias' '[command ec2]' 'describe-volumes = describe-vpcs' > home/.aws/cli/alias
       # The credentials are only in the user's home directory.
-      printf '%s\\n' '[default]' aws_access_key_id=testing aws_secret_access_key=testing \
+      printf '%s\\n' '[default]' aws_access_key_id=$AWS_ACCESS_KEY_ID aws_secret_access_key=testing \
         "aws_session_token=$(as_operator "$PWD" && echo "$AWS_SESSION_TOKEN")" > home/.aws/credentials
       # `roll` reads the code of an error. Have the real CLI report one from the API.
       cat > configured << 'END'

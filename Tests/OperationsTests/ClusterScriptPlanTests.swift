@@ -61,7 +61,7 @@ extension ClusterScriptTests {
       aws iam create-role --role-name $role --assume-role-policy-document file://output/$CLUSTER/iam/trust.json > /dev/null
       group=$(aws ec2 create-security-group --group-name kafka-$CLUSTER --vpc-id $VPC --description web --query GroupId --output text)
       failed cluster launch | cut -d ' ' -f 2-5 | named 'security group'
-      echo 123456789012 ap-northeast-2 > output/$CLUSTER/launched-in
+      echo $AWS_ACCESS_KEY_ID ap-northeast-2 > output/$CLUSTER/launched-in
       cluster --yes delete > /dev/null
       aws ec2 describe-security-groups --group-ids $group > /dev/null
       aws ec2 delete-security-group --group-id $group > /dev/null

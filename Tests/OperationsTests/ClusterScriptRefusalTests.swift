@@ -93,15 +93,22 @@ extension ClusterScriptTests {
     ])
   }
 
-  @Test(.enabled(if: hasAWS, missingAWS))
-  func `restore deploys nothing if the restored volumes fail after they were ready`() throws {
+  @Test(
+    .enabled(if: hasAWS, missingAWS),
+    arguments: [
+      (1, "EC2 no longer lists all of VOLUME VOLUME VOLUME as usable, so the deployment would create a blank volume."),
+      (2, "the data volumes have changed meanwhile, so only the first plan was applied. Run this command again."),
+    ]
+  )
+  func `restore deploys nothing if the restored volumes fail after they were ready`(listings: Int, error: String) throws
+  {
     let outcome = try runLaunched(
       """
       \(Self.snapshots)
       back_up 2026-12-20T03:00
-      # After it has set the old volumes aside, the script checks the restored ones in two listings.
+      # After it has set the old volumes aside, the command lists the restored ones once, and again for its second plan.
       cat > lab/replies << 'END'
-      if [[ $2 = describe-volumes ]] && (($(sed '1,/^ec2 delete-tags/d' "$LAB/all" | grep -c describe-volumes) >= 2)); then
+      if [[ $2 = describe-volumes ]] && (($(sed '1,/^ec2 delete-tags/d' "$LAB/all" | grep -c describe-volumes) >= \(listings))); then
         "$real" "$@" | sed 's/available/error/'
         exit
       fi
@@ -114,8 +121,7 @@ extension ClusterScriptTests {
       "cloudformation"
     )
     outcome.expectResults([
-      "error":
-        "cluster.sh: EC2 no longer lists all of VOLUME VOLUME VOLUME as usable, so the deployment would create a blank volume.",
+      "error": "cluster.sh: \(error)",
       "deployments and terminations": "",
     ])
   }

@@ -109,7 +109,7 @@ extension ClusterScriptTests {
       "delivery: [cloudformation]"
     )
     outcome.expectResults([
-      "no cluster": "sh: no cluster undo is running in account 123456789012, ap-northeast-2",
+      "no cluster": "sh: no cluster undo is running in account ACCOUNT, ap-northeast-2",
       "plan": "1 replace 3 replace 2 replace",
       "missing AMI": """
       cluster.sh: EC2 would reject the new instance of broker 1. Fix the profile and render again. \
@@ -206,7 +206,7 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `status takes eighteen AWS calls and reports the age of the newest backup and a newer AMI`() throws {
+  func `status takes twelve AWS calls and reports the age of the newest backup and a newer AMI`() throws {
     let outcome = try run(
       """
       \(Self.snapshots)
@@ -234,7 +234,7 @@ extension ClusterScriptTests {
       Warning: backups should be daily. Check the policy in Data Lifecycle Manager.
       healthy
       """,
-      "calls": "18",
+      "calls": "12",
       "notes without a newer AMI": "0",
       "newer AMI": """
       A newer AMI than ami-0123456789abcdef0 has been available since DATE. To move to the latest one, run SELF roll --new-image.
@@ -320,7 +320,7 @@ extension ClusterScriptTests {
   func `launch uses the bucket that another launch has just created`() throws {
     let outcome = try run(
       """
-      AWS_SESSION_TOKEN='' aws s3 mb s3://kafka-templates-ap-northeast-2-123456789012 >&2 || true
+      AWS_SESSION_TOKEN='' aws s3 mb s3://kafka-templates-ap-northeast-2-$AWS_ACCESS_KEY_ID >&2 || true
       fault 's3api head-bucket*' 'An error occurred (404)'
       cluster launch --no-wait
       instances | wc -l

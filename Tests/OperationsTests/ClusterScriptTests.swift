@@ -16,7 +16,25 @@ import Testing
   /// command that must fail and prints its last message, and `fails` prints only its output. `fault CALL ERROR` makes AWS calls fail.
   /// `roll_plan` prints what `roll --dry-run` plans for each broker. `named NAME` marks its input for `Outcome.expectResults(_:)`.
   func run(_ script: String, _ name: String, _ more: String = "") throws -> Outcome {
-    try run(after: "\(region)\ndraw", script, name, more)
+    // The resident Terraform provider knows only the shared account.
+    try run(after: "\(more.contains("terraform") ? region : Self.enterNewAccount)\ndraw", script, name, more)
+  }
+
+  /// An account with only its default resources, and the shell text of `region` for it.
+  private static let blank: (account: String, region: String) = {
+    let account = LocalAWS.newAccount()
+    return (
+      account, (try? LocalAWS.shared?.shell("AWS_ACCESS_KEY_ID=\(account)\n\(findRegion)", in: Scratch()))?.output ?? ""
+    )
+  }()
+
+  /// In a shared account, each listing would go through the resources of all tests, and could never be repeated.
+  private static var enterNewAccount: String {
+    """
+    export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount())
+    curl --silent --show-error --fail "$AWS_ENDPOINT_URL/copy-account/\(blank.account)/$AWS_ACCESS_KEY_ID"
+    \(blank.region)
+    """
   }
 
   /// Runs a script as `run` does, but with the cluster `shop` already up, in the account `$AWS_ACCESS_KEY_ID`.

@@ -12,7 +12,7 @@ extension ClusterScriptTests {
       . output/shop/variables.sh; select_broker 2 > /dev/null; old=$INSTANCE; unset INSTANCE
       untag() { aws ec2 delete-tags --resources $VOLUME --tags Key=kafka-broker-id; }
       detach() { aws ec2 detach-volume --volume-id $VOLUME --instance-id $old --device /dev/sdf > /dev/null; }
-      give_id() { cluster shell 2 true; rm lab/$old/node.env; { cat lab/node/node.env; echo BROKER_ID=$1; } > lab/$old/node.env; }
+      give_id() { cluster shell 2 sudo true; rm lab/$old/node.env; { cat lab/node/node.env; echo BROKER_ID=$1; } > lab/$old/node.env; }
       is_running() { instances | grep -cx $old || true; }
       \(script)
       """,

@@ -52,7 +52,7 @@ extension ClusterScriptTests {
       rm -r output
       draw --set nodes.count=1
       draw
-      printf '%s\\n' '123456789012 ap-northeast-2' 'stage 1 prepared' 'stage 1 done' > output/grown/launched-in
+      printf '%s\\n' "$AWS_ACCESS_KEY_ID ap-northeast-2" 'stage 1 prepared' 'stage 1 done' > output/grown/launched-in
       failed cluster launch | grep -o 'cannot start a new one' | named launch
       """,
       "grown"

@@ -37,7 +37,7 @@ import Testing
     )
     #expect(bare.errors == "cluster.sh: aws is required but was not found.\n")
     let help = try scratch.shell("cd output; bash kraft-dev/cluster.sh status --help")
-    #expect(help.status == 0 && help.output.contains("\n  status\n    Print one line for each broker"))
+    #expect(help.status == 0 && help.output.contains("\n  status [--json]\n    Print one line for each broker"))
     let start = try scratch.shell("trap '' PIPE; output/kraft-dev/cluster.sh --help | head -n 2")
     #expect(start.output.contains("\ncommands: launch replace ") && !start.errors.contains("unknown option"))
   }

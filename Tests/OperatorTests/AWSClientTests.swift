@@ -5,7 +5,7 @@ import Testing
 /// A call that fails, in any way, must never read as "nothing there".
 struct AWSClientTests {
   private func volumes(after reply: ProcessResult) throws -> [EBSVolume] {
-    try AWSClient(runner: FakeMachine { _ in reply }, environment: [:]) { _ in }.volumes(
+    try AWSClient(runner: FakeMachine { _ in reply }, environment: [:]).volumes(
       tagged: ("kafka-cluster", "shop")
     )
   }

@@ -26,7 +26,9 @@ import Testing
       on: FakeMachine(answer: FakeAccount(fake).answer),
       of: FakeCluster.description(with: ["dataVolume.backupTag": "shop"])
     )
-    let lines = try Upkeep(inventory: context.inventory(), context: context).messages().flatMap(\.results)
+    let lines = try Upkeep(inventory: context.inventory(), context: context).messages().flatMap {
+      ($0.newestBackup.map { ["Newest backup: \($0.text)"] } ?? []) + $0.results
+    }
     #expect(lines.last?.hasPrefix(line) == true, "\(lines)")
   }
 }

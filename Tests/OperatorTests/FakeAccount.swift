@@ -28,10 +28,11 @@ final class FakeAccount: @unchecked Sendable {
     of cluster: ClusterDescription? = nil,
     options: Set<OperatorCommand.Option> = [],
     typing answers: [String] = [],
+    reusingAnswers: Bool = false,
     needs: Needs = Needs(acceptsInterruptedRestore: true, checksFiles: false)
   ) throws -> (draft: Draft, machine: FakeMachine) {
     var fake = state.withLock { $0 }
-    fake.options = options
+    (fake.options, fake.reusesAnswers) = (options, reusingAnswers)
     let machine = FakeMachine(answer: answer)
     machine.type(answers)
     let context = try fake.context(on: machine, of: cluster, in: "\(scratch.url.path)/output/shop")

@@ -44,6 +44,8 @@ struct FakeCluster: NodeAccess {
   var statusChecks = ["ok", "ok"]
   var suspendedProcesses: [String] = []
   var options: Set<OperatorCommand.Option> = []
+  /// Most tests change the account between two calls, without a pause.
+  var reusesAnswers = false
   /// These answer first, unless they return nil.
   var replies: @Sendable (ProcessRequest) throws -> ProcessResult? = { _ in nil }
   var functions: @Sendable (NodeFunction, Instance) -> ProcessResult? = { _, _ in nil }
@@ -75,6 +77,8 @@ struct FakeCluster: NodeAccess {
     -> Context
   {
     let (cluster, output) = (try cluster ?? Self.description.get(), OutputDirectory(script: "\(directory)/cluster.sh"))
+    let console = Console(machine, options: options)
+    let effects = reusesAnswers ? machine.effects.forCommand(.status, reportingTo: console) : machine.effects
     return Context(
       cluster: cluster,
       history: try output.history(),
@@ -86,10 +90,10 @@ struct FakeCluster: NodeAccess {
       account: "123456789012",
       partition: "aws",
       region: "us-east-1",
-      aws: AWSClient(runner: machine, environment: [:]) { _ in },
+      aws: AWSClient(runner: effects.processes, environment: [:]),
       nodes: self,
-      effects: machine.effects,
-      console: Console(machine)
+      effects: effects,
+      console: console
     )
   }
 
@@ -168,6 +172,10 @@ struct FakeCluster: NodeAccess {
   func call(_ function: NodeFunction, on instance: Instance) -> ProcessResult {
     functions(function, instance) ?? answers["\(instance.id)"].map { ProcessResult(status: 0, output: $0) }
       ?? .failure("timed out", status: 255)
+  }
+
+  func call(_ batches: [NodeBatch]) -> [[ProcessResult]] {
+    batches.map { instance, functions in functions.map { call($0, on: instance) } }
   }
 
   func prepare(_ instances: [Instance]) {}

@@ -16,6 +16,7 @@ final class FakeMachine: ProcessRunner, WallClock, Terminal {
     var written: [TerminalStream: [UInt8]] = [:]
     var requests: [ProcessRequest] = []
     var answers: [String] = []
+    var size: TerminalSize?
   }
 
   private let state = Mutex(State())
@@ -39,6 +40,11 @@ final class FakeMachine: ProcessRunner, WallClock, Terminal {
 
   /// A person is there if they have answers to give.
   var isInteractive: Bool { state.withLock { !$0.answers.isEmpty } }
+
+  var size: TerminalSize? {
+    get { state.withLock { $0.size } }
+    set { state.withLock { $0.size = newValue } }
+  }
 
   func type(_ answers: [String]) { state.withLock { $0.answers += answers } }
 

@@ -74,6 +74,18 @@ import Testing
     #expect(try sent().map { $0.contains(" visible ") && !$0.contains("{{") } == [true])
   }
 
+  @Test func `one request calls several functions, and keeps their results apart`() throws {
+    let functions = [
+      NodeFunction(words: ["fail", "a: b"]), NodeFunction(words: ["cat"], input: "two\nlines\n"),
+      NodeFunction(words: ["true"]),
+    ]
+    let results = try channel.call([(instance, functions)])[0]
+    #expect(
+      results.map { "\($0.status ?? -1)|\($0.outputText)|\($0.errorText)" } == ["1||a: b", "0|two\nlines\n|", "0||"]
+    )
+    #expect(try sent().count == 1)
+  }
+
   @Test func `large inputs and files travel in pieces, and leave nothing on the node`() throws {
     let text = try scratch.shell("openssl rand -base64 150000 | tee acls").output
     let isEchoed = try channel.call(NodeFunction(words: ["cat"], input: text), on: instance).outputText == text

@@ -10,6 +10,29 @@ import Testing
 
 /// What travels between the operator and a node, which may be compromised.
 @Suite(.waiting) struct NodeReplyTests {
+  @Test(arguments: ["Pending", "Cancelled"])
+  func `a node that a shared command doesn't reach gets its own`(status: String) throws {
+    let machine = FakeMachine { request in
+      switch request.operation {
+      case "send-command": try .json(["Command": ["CommandId": request.arguments[4] == "i-2" ? "shared" : "own"]])
+      case "get-command-invocation":
+        try .json(
+          request.arguments[5] == "shared"
+            ? ["Status": status] : ["Status": request.arguments[3] == "i-1" ? "TimedOut" : "Success"]
+        )
+      default: .success("")
+      }
+    }
+    let agent = AgentTransport(
+      aws: AWSClient(runner: machine, environment: [:]),
+      effects: machine.effects,
+      scratch: "",
+      script: ""
+    )
+    let errors = try agent.run("true", on: [ID("i-1"), ID("i-2")], seconds: 600).map(\.errorText)
+    // The second has answered, although with nothing.
+    #expect(errors == ["the command did not finish: TimedOut\n", "the node's reply is incomplete\n"])
+  }
   private let scratch: Scratch
 
   init() throws { scratch = try Scratch() }
@@ -39,9 +62,9 @@ import Testing
       }
     }
     try makeDirectory("\(directory)/node")
-    let aws = AWSClient(runner: machine, environment: [:]) { _ in }
+    let aws = AWSClient(runner: machine, environment: [:])
     let agent = AgentTransport(aws: aws, effects: machine.effects, scratch: directory, script: "./cluster.sh")
-    return (try agent.run(command, on: ID("i-1"), seconds: 60), sent.withLock { $0.map(\.script) })
+    return (try agent.run(command, on: [ID("i-1")], seconds: 60)[0], sent.withLock { $0.map(\.script) })
   }
 
   @Test func `a command arrives unchanged, and without a parameter reference`() throws {

@@ -155,7 +155,7 @@ import Testing
   @Test(arguments: [("NotYet", 12), ("Denied", 1)])
   func `a call that may be retried keeps its status and its error`(code: String, attempts: Int) throws {
     let machine = FakeMachine { _ in .failure("An error occurred (\(code))") }
-    let aws = AWSClient(runner: machine, environment: [:]) { _ in }
+    let aws = AWSClient(runner: machine, environment: [:])
     let error = #expect(throws: AWSError.self) {
       try machine.effects.retrying("NotYet", minutes: 1) { try aws.waitUntilAvailable(ID("vol-1")) }
     }

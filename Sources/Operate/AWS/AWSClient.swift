@@ -15,16 +15,14 @@ package struct AWSClient: Sendable {
   private let runner: any ProcessRunner
   private var environment: [String: String]
   private var isCleanUp: Bool = false
-  private let trace: @Sendable (_ command: String) -> Void
 
   /// - Parameters:
   ///   - runner: starts the CLI.
   ///   - environment: the variables of `CLISettings`.
-  ///   - trace: is told each command before it runs.
-  package init(runner: any ProcessRunner, environment: [String: String], trace: @escaping @Sendable (String) -> Void) {
+  package init(runner: any ProcessRunner, environment: [String: String]) {
     self.runner = runner
     self.environment = environment
-    self.trace = trace
+
   }
 
   package func `in`(region: String) -> AWSClient { setting(["AWS_REGION": region, "AWS_DEFAULT_REGION": region]) }
@@ -82,7 +80,6 @@ package struct AWSClient: Sendable {
 
   /// The request for a command of the CLI.
   func request(_ arguments: [String], input: String = "") -> ProcessRequest {
-    trace("aws \(arguments.joined(separator: " "))")
     var request: ProcessRequest = ProcessRequest("aws", arguments, input: Array(input.utf8))
     (request.environment, request.isCleanUp) = (environment, isCleanUp)
     return request

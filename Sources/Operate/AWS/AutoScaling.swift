@@ -75,6 +75,15 @@ extension AWSClient {
     try autoScalingGroups(["--auto-scaling-group-names", name]).first
   }
 
+  /// Those that exist.
+  ///
+  /// A request can name 50 (Auto Scaling API reference, DescribeAutoScalingGroups).
+  package func autoScalingGroups(named names: [String]) throws -> [AutoScalingGroup] {
+    try stride(from: 0, to: names.count, by: 50).flatMap {
+      try autoScalingGroups(["--auto-scaling-group-names"] + names[$0...].prefix(50))
+    }
+  }
+
   package func allAutoScalingGroups() throws -> [AutoScalingGroup] { try autoScalingGroups([]) }
 
   private func autoScalingGroups(_ options: [String]) throws -> [AutoScalingGroup] {

@@ -70,21 +70,28 @@ extension AWSClient {
     try perform("disable-alarm-actions", onAlarms: plan.require(.suspend, on: names))
   }
 
-  package func overwriteRecord(of host: String, in zone: ID<HostedZone>, with address: String, under plan: ApprovedPlan)
-    throws
-  {
-    try plan.require(.overwrite, on: [host])
-    try change(zone, by: DNSRecord.change("UPSERT", of: host, address: address, ttl: 60))
+  package func overwrite(
+    _ records: [(host: String, address: String)],
+    in zone: ID<HostedZone>,
+    under plan: ApprovedPlan
+  ) throws {
+    try plan.require(.overwrite, on: records.map(\.host))
+    try change(zone, by: DNSRecord.changes("UPSERT", of: records, ttl: 60))
   }
 
   /// A new name hides a wildcard record.
   ///
   /// The short TTL lets the real address take effect soon.
-  package func createRecord(of host: String, in zone: ID<HostedZone>, with address: String, under plan: ApprovedPlan)
-    throws
-  {
-    try plan.require(.create, on: [host])
-    try change(zone, by: DNSRecord.change("CREATE", of: host, address: address, ttl: 5))
+  package func createRecords(
+    of hosts: [String],
+    in zone: ID<HostedZone>,
+    with address: String,
+    under plan: ApprovedPlan
+  ) throws {
+    try change(
+      zone,
+      by: DNSRecord.changes("CREATE", of: plan.require(.create, on: hosts).map { ($0, address) }, ttl: 5)
+    )
   }
 
   private func change(_ zone: ID<HostedZone>, by batch: String) throws {

@@ -125,21 +125,27 @@ extension AWSClient {
     return reply.groupID
   }
 
-  /// Does nothing if the group has the rule.
-  package func add(_ rule: SecurityGroup.Rule, to group: ID<SecurityGroup>) throws {
-    let source: String =
-      if rule.source.bytewise.hasPrefix("sg-") {
-        "UserIdGroupPairs=[{GroupId=\(rule.source)}]"
-      } else if rule.source.bytewise.hasPrefix("pl-") {
-        "PrefixListIds=[{PrefixListId=\(rule.source)}]"
+  /// Skips the rules that the group has.
+  package func add(_ rules: [SecurityGroup.Rule], to group: ID<SecurityGroup>) throws {
+    let command: [String] = ["ec2", "authorize-security-group-ingress", "--group-id", "\(group)", "--ip-permissions"]
+    let isAdded: Bool =
+      try ignoring("InvalidPermission.Duplicate") { try perform(command + rules.map(\.argument)) } != nil
+    // One duplicate fails the whole request.
+    for rule in rules where !isAdded && rules.count > 1 { try add([rule], to: group) }
+  }
+}
+
+extension SecurityGroup.Rule {
+  /// In the CLI's shorthand syntax.
+  fileprivate var argument: String {
+    let sources: String =
+      if source.bytewise.hasPrefix("sg-") {
+        "UserIdGroupPairs=[{GroupId=\(source)}]"
+      } else if source.bytewise.hasPrefix("pl-") {
+        "PrefixListIds=[{PrefixListId=\(source)}]"
       } else {
-        "IpRanges=[{CidrIp=\(rule.source)\(rule.description.map { ",Description=\($0)" } ?? "")}]"
+        "IpRanges=[{CidrIp=\(source)\(description.map { ",Description=\($0)" } ?? "")}]"
       }
-    try ignoring("InvalidPermission.Duplicate") {
-      try perform([
-        "ec2", "authorize-security-group-ingress", "--group-id", "\(group)", "--ip-permissions",
-        "IpProtocol=tcp,FromPort=\(rule.port),ToPort=\(rule.port),\(source)",
-      ])
-    }
+    return "IpProtocol=tcp,FromPort=\(port),ToPort=\(port),\(sources)"
   }
 }

@@ -125,12 +125,30 @@ extension AWSClient {
     try versions(selectedBy: template.selector)
   }
 
-  /// All settings of a version, including those that this program doesn't know; nil if it doesn't exist.
-  package func settings(of reference: TemplateReference) throws -> YAMLNode? {
-    let command: [String] = ["ec2", "describe-launch-template-versions"] + reference.selector
-    return try ignoring("NotFound", "does not exist") {
-      try document("LaunchTemplateVersions", from: command + ["--versions", reference.version])
-    }?.items.first?["LaunchTemplateData"]
+  /// The latest version of each of these launch templates that exists.
+  package func latestVersions(ofTemplates names: [String]) throws -> [TemplateVersion] {
+    try versions(selectedBy: selectorOfLatest(names))
+  }
+
+  /// All settings of those versions, including the ones that this program doesn't know, by the template's name.
+  package func latestSettings(ofTemplates names: [String]) throws -> [(name: String?, settings: YAMLNode?)] {
+    try ignoring("NotFound", "does not exist") {
+      try document(
+        "LaunchTemplateVersions",
+        from: ["ec2", "describe-launch-template-versions"] + selectorOfLatest(names)
+      )
+    }?.items.map { ($0["LaunchTemplateName"]?.text, $0["LaunchTemplateData"]) } ?? []
+  }
+
+  /// A request names one launch template, or else gets all of the account (EC2 API reference, DescribeLaunchTemplateVersions).
+  ///
+  /// The CLI then drops those of others, with their user-data.
+  private func selectorOfLatest(_ names: [String]) -> [String] {
+    let list: String = YAMLNode.sequence(names.map(YAMLNode.string)).argument
+    let query: String = "{LaunchTemplateVersions: LaunchTemplateVersions[?contains(`\(list)`, LaunchTemplateName)]}"
+    return (names.count == 1 ? ["--launch-template-name", names[0]] : ["--query", query]) + [
+      "--versions", TemplateReference.latestVersion,
+    ]
   }
 
   /// Adds a version with the settings in a JSON file.

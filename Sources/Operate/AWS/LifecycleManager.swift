@@ -1,3 +1,5 @@
+package import YAML
+
 /// A policy of Data Lifecycle Manager, which takes the daily snapshots.
 package struct LifecyclePolicy: Decodable, Sendable {
   package enum State: String, OpenEnum {
@@ -50,6 +52,11 @@ extension AWSClient {
       schedules[0].retainRule?.intervalUnit == "DAYS", schedules[0].crossRegionCopyRules?.isEmpty != false
     else { return nil }
     return schedules[0].retainRule?.interval
+  }
+
+  /// Its members include `ExecutionRoleArn` and `PolicyDetails`.
+  package func settings(of policy: ID<LifecyclePolicy>) throws -> YAMLNode {
+    try document("Policy", from: ["dlm", "get-lifecycle-policy", "--policy-id", "\(policy)"])
   }
 
   /// Returns false if the role exists, for which the CLI prints nothing (createdefaultrole.py in github.com/aws/aws-cli).

@@ -3,7 +3,7 @@ import Text
 /// What a command is going to change, and what it must ask first.
 package struct Plan: Sendable {
   /// What needs the user's approval for each resource.
-  package enum Action: Sendable, CaseIterable {
+  package enum Action: String, Sendable, CaseIterable {
     case stop, suspend, untag, overwrite, revoke, delete, terminate, detach, disassociate, unprotect
     /// Runs a change set.
     case execute
@@ -34,31 +34,57 @@ package struct Plan: Sendable {
     }
   }
 
-  package private(set) var sentences: [String] = []
+  /// What a sentence says.
+  package enum Kind: Sendable {
+    /// The command changes something.
+    case change
+    /// Something differs from the rendered files, and only the user can change it.
+    case manualChange
+    /// A consequence, a risk, or something that stays.
+    case note
+  }
+
+  private var entries: [(sentence: String, kind: Kind)] = []
   package private(set) var questions: [Question] = []
   fileprivate var resources: [Action: Set<String>] = [:]
 
   package init() {}
+
+  package var sentences: [String] { entries.map(\.sentence) }
+
+  package func sentences(of kind: Kind) -> [String] { entries.filter { $0.kind == kind }.map(\.sentence) }
+
+  /// Whether anything differs from the rendered files.
+  package var hasDifferences: Bool { entries.contains { $0.kind != .note } }
 
   package var deletes: Bool { [.delete, .revoke, .terminate].contains { resources[$0] != nil } }
 
   /// The resources on which the plan allows this action.
   package func names(for action: Action) -> [String] { resources[action]?.sorted() ?? [] }
 
-  /// Adds a change that destroys nothing, or a consequence of one.
-  package mutating func add(_ sentence: String) { if !sentences.contains(sentence) { sentences.append(sentence) } }
+  /// Adds a change that destroys nothing.
+  package mutating func add(_ sentence: String, as kind: Kind = .change) {
+    if !entries.contains(where: { $0.sentence == sentence }) { entries.append((sentence, kind)) }
+  }
+
+  package mutating func note(_ sentence: String) { add(sentence, as: .note) }
 
   /// Allows a destructive action on these resources, each of which the sentence must name.
   ///
   /// Without any, it adds nothing.
-  package mutating func allow(_ action: Action, on names: [some CustomStringConvertible], _ sentence: String) {
+  package mutating func allow(
+    _ action: Action,
+    on names: [some CustomStringConvertible],
+    as kind: Kind = .change,
+    _ sentence: String
+  ) {
     if names.isEmpty { return }
     precondition(
       names.allSatisfy { sentence.bytewise.contains($0.description) },
       "the plan must show each resource: \(sentence)"
     )
     resources[action, default: []].formUnion(names.map(\.description))
-    add(sentence)
+    add(sentence, as: kind)
   }
 
   package mutating func ask(_ text: String, answeredBy option: Option? = .yes, requiring answer: String? = nil) {

@@ -29,10 +29,13 @@ package struct DNSRecord: Decodable, Sendable {
 
   package var host: String { plain(name) }
   /// The change that deletes it, in the CLI's shorthand syntax; only for an A record with one address.
-  package var deletion: String { Self.change("DELETE", of: host, address: values.first ?? "", ttl: ttl ?? 0) }
+  package var deletion: String { Self.changes("DELETE", of: [(host, values.first ?? "")], ttl: ttl ?? 0) }
 
-  static func change(_ action: String, of host: String, address: String, ttl: Int) -> String {
-    "Changes=[{Action=\(action),ResourceRecordSet={Name=\(host),Type=A,TTL=\(ttl),ResourceRecords=[{Value=\(address)}]}}]"
+  static func changes(_ action: String, of records: [(host: String, address: String)], ttl: Int) -> String {
+    let changes: [String] = records.map {
+      "{Action=\(action),ResourceRecordSet={Name=\($0),Type=A,TTL=\(ttl),ResourceRecords=[{Value=\($1)}]}}"
+    }
+    return "Changes=[\(changes.joined(separator: ","))]"
   }
 
   package var isAddress: Bool { type == "A" }

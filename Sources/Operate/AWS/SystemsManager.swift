@@ -10,6 +10,7 @@ package struct CommandInvocation: Decodable, Sendable {
 
   package var isFinished: Bool { !["Pending", "InProgress", "Delayed", "Cancelling"].contains(status) }
   package var isSuccess: Bool { status == "Success" }
+  package var isRunning: Bool { status == "InProgress" }
 }
 
 /// A session of Session Manager.
@@ -30,8 +31,12 @@ extension AWSClient {
     return reply.instanceInformationList.count { $0.pingStatus == "Online" } == instances.count
   }
 
+  /// The most instances that one command can name (Systems Manager API reference, SendCommand).
+  package static let maxTargets: Int = 50
+
   /// Starts a shell script as root, which the agent ends after `seconds`.
-  package func sendScript(_ script: String, to instance: ID<Instance>, seconds: Int) throws -> ID<CommandInvocation> {
+  package func sendScript(_ script: String, to instances: [ID<Instance>], seconds: Int) throws -> ID<CommandInvocation>
+  {
     struct Reply: Decodable {
       struct Command: Decodable {
         let commandID: ID<CommandInvocation>
@@ -40,11 +45,13 @@ extension AWSClient {
       let command: Command
     }
     let parameters: String = #"{"executionTimeout": ["\#(seconds)"], "commands": [\#(script.jsonQuoted)]}"#
-    let reply: Reply = try call([
-      "ssm", "send-command", "--instance-ids", "\(instance)", "--document-name", "AWS-RunShellScript",
-      "--timeout-seconds", "60",
-      "--parameters", parameters,
-    ])
+    let reply: Reply = try call(
+      ["ssm", "send-command", "--instance-ids"] + instances.map(\.description) + [
+        "--document-name", "AWS-RunShellScript", "--timeout-seconds", "60", "--parameters", parameters,
+        // By default, one failure keeps the command from the remaining instances (its user guide, "Using error controls").
+        "--max-errors", "100%",
+      ]
+    )
     return reply.command.commandID
   }
 

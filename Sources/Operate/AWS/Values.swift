@@ -75,6 +75,9 @@ package struct Timestamp: Comparable, Decodable, Sendable {
   /// `text` with the fraction of a second, if AWS has reported one.
   package var exactText: String { text + rest.prefix(before: "Z").prefix(before: "+") }
 
+  /// Since 1970, as in Kafka's timestamps.
+  package var milliseconds: Int { Int(seconds) * 1_000 }
+
   /// Such as `2026-12-20`.
   package var day: String { String(text.prefix(10)) }
   /// Such as `2026-12-20T03:00`.

@@ -24,8 +24,15 @@ struct Bundle {
     (self.context, self.text, self.path, name) = (context, text, path, "\(path)/\(text.sha256)")
   }
 
+  /// Whether nodes can download it.
+  func isStored() throws -> Bool { try matchesUserData() && Self.storedText(named: name, in: context) == text }
+
+  private func matchesUserData() throws -> Bool {
+    try context.files.userData(of: context.cluster.nodes[0]).containsSetting("BUNDLE", name)
+  }
+
   func addUpload(to plan: inout Plan) throws {
-    guard try context.files.userData(of: context.cluster.nodes[0]).containsSetting("BUNDLE", name) else {
+    guard try matchesUserData() else {
       throw Failure("bundle.sh does not match the user-data. Render the cluster again.")
     }
     plan.add("Store bundle.sh in Parameter Store, as the parts of \(name).")
@@ -51,6 +58,10 @@ struct Bundle {
   static func text(of userData: UserData, in context: Context) throws -> String? {
     guard let name: String = userData.bundle else { return nil }
     if let own: String = context.files.bundle, name.bytewise.hasSuffix("/\(own.sha256)") { return own }
+    return try storedText(named: name, in: context)
+  }
+
+  private static func storedText(named name: String, in context: Context) throws -> String? {
     let path: String = "/" + name.bytewise.split(separator: "/").dropLast().joined(separator: "/")
     let parts: [(number: Int, value: String)] = try context.aws.parameters(below: path).compactMap { parameter in
       parameter.name.removingPrefix("\(name)-").flatMap { Int($0) }.map { ($0, parameter.value ?? "") }

@@ -13,14 +13,19 @@ package struct ClusterOperator: Sendable {
   ///
   /// `script` is the path by which the user has called `cluster.sh`. Its directory holds the cluster's files.
   package func run(script: String, arguments: [String]) -> Int32 {
-    let (console, directory): (Console, OutputDirectory) = (Console(effects.terminal), OutputDirectory(script: script))
+    var console: Console = Console(effects.terminal)
+    let directory: OutputDirectory = OutputDirectory(script: script)
     do {
       let cluster: ClusterDescription = try directory.description()
       let help: Help = Help(commands: OperatorCommand.all(of: cluster), script: directory.script)
       guard let invocation: Invocation = try Invocation(arguments, help: help, console: console) else { return 0 }
+      console = Console(effects.terminal, options: invocation.options)
       let scratch: String = try makeTemporaryDirectory(prefix: "\(effects.variable("TMPDIR") ?? "/tmp")/kafka-cluster.")
       defer { ClusterLock.clear(scratch) }
-      return try perform(invocation, on: cluster, in: directory, scratch: scratch, console: console)
+      let work: () throws -> Int32 = { [console] in
+        try perform(invocation, on: cluster, in: directory, scratch: scratch, console: console)
+      }
+      return try invocation.name.opensSession ? work() : console.progress.run(with: effects, during: work)
     } catch {
       return console.report(error, script: directory.script)
     }
@@ -44,13 +49,15 @@ package struct ClusterOperator: Sendable {
     let history: History = try directory.history()
     let files: RenderedFiles = try RenderedFiles(of: cluster, in: directory)
     let command: any Command = try invocation.command(for: cluster)
+    let effects: Effects = effects.forCommand(invocation.name, reportingTo: console)
     let unplaced: AWSClient = AWSClient(
       runner: effects.processes,
       environment: try CLISettings.variables(overriding: effects.environment, scratch: scratch)
-    ) { if invocation.options.contains(.verbose) { console.log("+ \($0)") } }
+    )
     let place: AccountCheck = AccountCheck(cluster: cluster, history: history)
     let region: String = try place.region(in: effects, orConfiguredIn: unplaced)
     let aws: AWSClient = unplaced.in(region: region)
+    // No other call runs beside the first, which may ask for an MFA code.
     let caller: Caller = try aws.caller()
     try place.verify(account: caller.account, region: region)
     let nodes: NodeChannel = NodeChannel(

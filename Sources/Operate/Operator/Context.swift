@@ -57,6 +57,26 @@ final class Context: Sendable {
     (self.aws, self.nodes, self.effects, self.console) = (aws, nodes, effects, console)
   }
 
+  /// The same context, but it prints nothing, and waits for nothing.
+  var muted: Context {
+    Context(
+      cluster: cluster,
+      history: history,
+      files: files,
+      command: command,
+      options: options,
+      directory: directory,
+      scratch: scratch,
+      account: account,
+      partition: partition,
+      region: region,
+      aws: aws,
+      nodes: nodes,
+      effects: effects.impatient,
+      console: .muted
+    )
+  }
+
   /// How the user calls `cluster.sh`, for advice.
   var script: String { directory.script }
   /// The command that finishes a deployment without doing anything else again.
@@ -98,6 +118,17 @@ final class Context: Sendable {
     return result.isSuccess ? result.outputText.withoutFinalLineBreaks : nil
   }
 
+  /// Calls a function on all these nodes at the same time.
+  @discardableResult
+  func call(_ function: NodeFunction, on members: [Member]) throws -> [ProcessResult] {
+    try nodes.call(members.map { ($0.instance, [function]) }).map { $0[0] }
+  }
+
+  /// Like `output(of:on:orFail:)`, for all these nodes at the same time.
+  func outputs(of function: NodeFunction, on members: [Member], orFail message: (Member) -> String) throws -> [String] {
+    try zip(members, call(function, on: members)).map { try output(in: $1, orFail: message($0)) }
+  }
+
   /// Calls a function on a node, and prints all that it prints.
   func relay(_ function: NodeFunction, on member: Member, orFail message: String) throws {
     let result: ProcessResult = try nodes.call(function, on: member.instance)
@@ -116,7 +147,10 @@ final class Context: Sendable {
   /// - Throws: `Failure` with the message, or else `NodeFailure`.
   @discardableResult
   func output(of function: NodeFunction, on member: Member, orFail message: String? = nil) throws -> String {
-    let result: ProcessResult = try nodes.call(function, on: member.instance)
+    try output(in: nodes.call(function, on: member.instance), orFail: message)
+  }
+
+  private func output(in result: ProcessResult, orFail message: String?) throws -> String {
     result.errorText.lines.forEach(console.log)
     if result.isSuccess { return result.outputText.withoutFinalLineBreaks }
     throw message.map(Failure.init) ?? NodeFailure(status: result.status ?? 1)

@@ -1,12 +1,14 @@
+import Operations
 import AWS
 package import Platform
 
 /// The operator's means of affecting and observing the machine, which a test replaces.
 package struct Effects: Sendable {
-  let processes: any ProcessRunner
+  private(set) var processes: any ProcessRunner
   let clock: any WallClock
   let terminal: any Terminal
-  let environment: [String: String]
+  private(set) var environment: [String: String]
+  let answers: RecentAnswers = RecentAnswers()
 
   package init(
     processes: any ProcessRunner,
@@ -20,6 +22,24 @@ package struct Effects: Sendable {
     self.environment = environment
   }
 
+  /// The effects of one command.
+  func forCommand(_ command: OperatorCommand, reportingTo console: Console) -> Effects {
+    var effects: Effects = self
+    effects.processes = CommandRunner(
+      running: processes,
+      reusing: command.opensSession ? nil : answers,
+      reportingTo: console
+    )
+    return effects
+  }
+
+  /// With these, every wait times out at once.
+  var impatient: Effects {
+    var effects: Effects = self
+    effects.environment["PATIENCE"] = "0"
+    return effects
+  }
+
   /// Nil if the environment variable is unset or empty.
   func variable(_ name: String) -> String? { environment[name].flatMap { $0.isEmpty ? nil : $0 } }
 
@@ -29,7 +49,10 @@ package struct Effects: Sendable {
   func seconds(in name: String) -> Int? { variable(name).flatMap { UInt32($0) }.map(Int.init) }
 
   /// Waits between two attempts.
-  func pause(seconds: Int) throws { try clock.sleep(seconds: Double(timeLimit(atMost: seconds))) }
+  func pause(seconds: Int) throws {
+    try clock.sleep(seconds: Double(timeLimit(atMost: seconds)))
+    answers.forget()
+  }
 
   /// Repeats a call while it fails with one of these codes, for about so many minutes.
   func retrying<Value>(_ codes: String..., minutes: Int, _ call: () throws -> Value) throws -> Value {

@@ -22,7 +22,8 @@ struct Invocation: Sendable {
     }
     self.name = name
     operands = words.dropFirst() + (rest.isEmpty ? [] : [rest.joined(separator: " ")])
-    self.options = Set(options.compactMap(OperatorCommand.Option.init))
+    let given: Set<OperatorCommand.Option> = Set(options.compactMap(OperatorCommand.Option.init))
+    self.options = given.contains(.check) ? given.union([.dryRun]) : given
     let known: [String] = (name.options + [.verbose, .yes]).map(\.rawValue)
     if let unknown: String = options.first(where: { !known.contains($0) }) {
       throw usageError("unknown option \(unknown) for \(name)")
@@ -41,6 +42,10 @@ struct Invocation: Sendable {
     }
     if options.contains(.newImage) && cluster.lifecycle.images.isEmpty {
       throw usageError("--new-image has no effect, because the profile sets instance.image.")
+    }
+    let hasPlan: Bool = !(name == .restore && operands.isEmpty || name == .topics && !options.contains(.apply))
+    if options.contains(.json) && name != .status && !(hasPlan && options.contains(.dryRun)) {
+      throw usageError("--json requires --dry-run, and a command that changes the cluster.")
     }
     let second: String? = operands.dropFirst().first
     return switch name {

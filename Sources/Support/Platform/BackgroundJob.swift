@@ -37,6 +37,34 @@ package final class BackgroundJob<Value: Sendable, Failure: Error> {
   }
 }
 
+/// Runs `action` twice a second on another thread, until `work` has ended.
+package func repeating<Value>(_ action: @escaping @Sendable () -> Void, during work: () throws -> Value) rethrows
+  -> Value
+{
+  let end: DispatchSemaphore = DispatchSemaphore(value: 0)
+  let job: BackgroundJob<Void, Never> = BackgroundJob {
+    while end.wait(timeout: .now() + .milliseconds(500)) == .timedOut { action() }
+  }
+  defer {
+    end.signal()
+    job.value()
+  }
+  return try work()
+}
+
+/// Lets only so many threads do something at the same time.
+package struct Slots: Sendable {
+  private let free: DispatchSemaphore
+
+  package init(count: Int) { free = DispatchSemaphore(value: count) }
+
+  package func withOne<Value>(_ work: () throws -> Value) rethrows -> Value {
+    free.wait()
+    defer { free.signal() }
+    return try work()
+  }
+}
+
 extension Sequence where Element: Sendable {
   /// Transforms up to `limit` elements at a time, and keeps their order.
   package func concurrentMap<Value: Sendable, Failure: Error>(

@@ -27,6 +27,8 @@ package protocol WallClock: Sendable {
 package protocol Terminal: Sendable {
   /// Whether a person can answer, because standard input is a terminal.
   var isInteractive: Bool { get }
+  /// Nil unless standard error is a terminal that may be drawn on.
+  var size: TerminalSize? { get }
 
   /// Nil at the end of the input.
   ///
@@ -34,6 +36,14 @@ package protocol Terminal: Sendable {
   func readLine() throws -> String?
 
   func write(_ bytes: [UInt8], to stream: TerminalStream)
+}
+
+/// In characters.
+package struct TerminalSize: Sendable {
+  package let columns: Int
+  package let rows: Int
+
+  package init(columns: Int, rows: Int) { (self.columns, self.rows) = (columns, rows) }
 }
 
 package enum TerminalStream: Sendable {
@@ -81,6 +91,16 @@ package struct LocalMachine: ProcessRunner, WallClock, Terminal {
   }
 
   package var isInteractive: Bool { isatty(STDIN_FILENO) == 1 }
+
+  /// A terminal counts as none if it reports no size, as a serial console does, or while a program such as ssh hides the typing of a secret.
+  package var size: TerminalSize? {
+    var (window, modes): (winsize, termios) = (winsize(), termios())
+    guard unsafe tcgetattr(STDERR_FILENO, &modes) == 0, modes.c_lflag & tcflag_t(ECHO) != 0 else { return nil }
+    guard unsafe ioctl(STDERR_FILENO, UInt(TIOCGWINSZ), &window) == 0, window.ws_col > 0, window.ws_row > 0 else {
+      return nil
+    }
+    return TerminalSize(columns: Int(window.ws_col), rows: Int(window.ws_row))
+  }
 
   /// Reads no further than the line, because the rest of the input may be meant for the next command.
   package func readLine() throws -> String? {

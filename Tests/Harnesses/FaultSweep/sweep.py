@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 import faults
 import inventory
+from plans import plan_in
 from runner import Position, Run, Step
 from scenarios import Cluster, Result, Scenario, SetupFailed, is_deleted
 from world import CLUSTER, State
@@ -73,7 +74,9 @@ class Sweep:
         violations = [f"the dry run: {text}" for text in dry.violations + self.changes(dry)]
         violations += [f"{name} exited with status {run.status}" for name, run in (("the dry run", dry), ("the command", self.undisturbed)) if run.status]
         later = self.continue_from(self.undisturbed.end)
-        return Verdict(violations + self.judge(self.undisturbed) + later.violations, [dry, self.undisturbed, *later.runs])
+        checks = [self.runner.run(["roll", "--check"], self.undisturbed.end, self.data)] if self.words[0] == "roll" else []
+        violations += [f"roll --check fails afterwards:\n{plan_in(run.log.decode()) or last_line(run)}" for run in checks if run.status]
+        return Verdict(violations + self.judge(self.undisturbed) + later.violations, [dry, self.undisturbed, *checks, *later.runs])
 
     def check(self, schedule: Schedule) -> Verdict:
         step = schedule.step

@@ -7,9 +7,11 @@ def install() -> None:
     keep_user_data()
     inherit_source_version()
     follow_latest_version()
+    list_latest_versions()
     ignore_creation_attributes()
     keep_retained()
     keep_policies()
+    attach_managed_policies()
     keep_zones_private()
     tag_volumes()
     separate_template_tags()
@@ -67,6 +69,32 @@ def follow_latest_version():
 
     get = LaunchTemplate.get_cfn_attribute
     LaunchTemplate.get_cfn_attribute = lambda self, name: "$Latest" if name == "LatestVersionNumber" else get(self, name)
+
+
+def attach_managed_policies() -> None:
+    """Any role can have AWS's managed policies (IAM user guide, "AWS managed policies"); moto knows none, unless it loads all for each account."""
+    from moto.iam.models import IAMBackend
+
+    attach, detach = IAMBackend.attach_role_policy, IAMBackend.detach_role_policy
+
+    def attaching(self, arn, role):
+        if ":iam::aws:policy/" not in arn:
+            return attach(self, arn, role)
+        self.get_role(role).managed_policies[arn] = types.SimpleNamespace(arn=arn, name=arn.rpartition("/")[2], path="/")
+
+    def detaching(self, arn, role):
+        if ":iam::aws:policy/" not in arn or not self.get_role(role).managed_policies.pop(arn, None):
+            detach(self, arn, role)
+
+    IAMBackend.attach_role_policy, IAMBackend.detach_role_policy = attaching, detaching
+
+
+def list_latest_versions() -> None:
+    """The CLI fetches all pages of the account's latest versions (EC2 API, DescribeLaunchTemplateVersions); moto drops all but 15."""
+    from moto.ec2.models.launch_templates import LaunchTemplateBackend
+
+    describe = LaunchTemplateBackend.describe_launch_template_versions
+    LaunchTemplateBackend.describe_launch_template_versions = lambda self, **options: describe(self, **options | {"max_results": 5_000})
 
 
 def ignore_creation_attributes():

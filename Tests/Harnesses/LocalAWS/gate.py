@@ -29,7 +29,6 @@ Application = Callable[[dict[str, Any], Any], Iterable[bytes]]
 
 # moto has no AWS managed policies, unless it loads all of them for every account.
 MANAGED_POLICY = {
-    "AttachRolePolicy": "",
     "GetPolicy": "<Policy><DefaultVersionId>v1</DefaultVersionId></Policy>",
     "GetPolicyVersion": "<PolicyVersion><Document>%7B%7D</Document></PolicyVersion>",
 }

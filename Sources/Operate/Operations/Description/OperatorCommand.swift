@@ -31,6 +31,8 @@ package enum OperatorCommand: String, CaseIterable, Sendable {
     case verbose = "--verbose"
     case yes = "--yes"
     case dryRun = "--dry-run"
+    case check = "--check"
+    case json = "--json"
     case apply = "--apply"
     case authority = "--authority"
     case blankVolumes = "--blank-volumes"
@@ -43,16 +45,20 @@ package enum OperatorCommand: String, CaseIterable, Sendable {
   /// Its options, besides `--verbose` and `--yes`, which all commands accept.
   package var options: [Option] {
     switch self {
-    case .connect, .status, .lag, .logs, .shell, .ui, .tunnel: []
-    case .restore, .stop, .start, .move, .authority, .uploadBundle: [.dryRun]
-    case .prepare, .replace, .relocate: [.dryRun, .blankVolumes]
-    case .launch: [.dryRun, .noWait, .blankVolumes]
-    case .roll: [.dryRun, .newImage]
-    case .delete: [.dryRun, .andData, .noSnapshot]
-    case .topics: [.apply, .dryRun]
-    case .renew: [.authority, .dryRun]
+    case .connect, .lag, .logs, .shell, .ui, .tunnel: []
+    case .status: [.json]
+    case .restore, .stop, .start, .move, .authority, .uploadBundle: [.dryRun, .json]
+    case .prepare, .replace, .relocate: [.dryRun, .json, .blankVolumes]
+    case .launch: [.dryRun, .json, .noWait, .blankVolumes]
+    case .roll: [.dryRun, .check, .json, .newImage]
+    case .delete: [.dryRun, .json, .andData, .noSnapshot]
+    case .topics: [.apply, .dryRun, .json]
+    case .renew: [.authority, .dryRun, .json]
     }
   }
+
+  /// Whether it hands the terminal to the user, or runs until it is interrupted.
+  package var opensSession: Bool { [.shell, .ui, .tunnel].contains(self) }
 
   /// The names of its operands, in brackets if they are optional.
   package var operands: [String] {
@@ -104,7 +110,7 @@ package enum OperatorCommand: String, CaseIterable, Sendable {
       It asks before it lets Kafka delete records, starts an upgrade, or revokes a user or ACL that the profile has dropped.
       After an upgrade there is no way back, except to restore the snapshots that it takes first.
       --dry-run prints one line "BROKER ACTION" for each outdated broker, and the plan on standard error. It exits with
-      status 1 if the roll would be refused.
+      status 1 if the roll would be refused. --check does the same, and also exits with status 1 if anything differs.
       --new-image also moves the brokers to the latest AMI.
       """
     case .delete:

@@ -63,6 +63,15 @@ print_log() {
 
 with_input() { base64 -d <<< "$1" | gzip -d | "${@:2}"; }
 
+# print_result FUNCTION ARGUMENT...: prints STATUS:OUTPUT:ERRORS, with the last two in base64, so that one request can call several functions.
+print_result() {
+  local streams status=0
+  streams=$({ errors=$({ "$@" 3>&- < /dev/null | base64 -w 0 >&3; } 2>&1) || status=$?; } 3>&1
+    echo ":$(printf %s "$errors" | base64 -w 0)"
+    exit $status) || status=$?
+  echo "$status:$streams"
+}
+
 list_topics() {
   topics --describe | awk '
     BEGIN { printf "%-40s PARTITIONS REPLICAS\n", "TOPIC" }

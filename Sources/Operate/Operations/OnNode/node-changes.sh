@@ -50,16 +50,14 @@ receive_file() {
     mv "$file.part" "$file.new" && rm /run/kafka-node.seal
 }
 
-# install_files FUNCTION ARGUMENT...: installs the *.new files, then calls FUNCTION to apply them. If that fails, restores the old files and
+# install_files NAMES FUNCTION ARGUMENT...: installs these *.new files, then calls FUNCTION to apply them. If that fails, restores the old files and
 # calls FUNCTION again. Continues even if the connection is lost.
 install_files() {
-  local files file errors status=0
+  local files=$1 file errors status=0
+  shift
   trap '' HUP PIPE
   cd /etc/kafka-node || return
-  # An interrupted roll may have left a file that this one has not planned.
-  if [ "$1" != restart_kafka ]; then rm -f docker-compose.yml.new; fi
-  files=$(for file in docker-compose.yml acls; do if [ -e $file.new ]; then echo $file; fi; done)
-  for file in $files; do touch $file && cp -p $file $file.old && cat $file.new > $file || return; done
+  for file in $files; do [ -s $file.new ] && touch $file && cp -p $file $file.old && cat $file.new > $file || return; done
   errors=$("$@" 2>&1) || status=1
   if [ $status = 1 ]; then
     for file in $files; do cat $file.old > $file; done

@@ -100,7 +100,8 @@ report_status() {
     problems=$(kafka-node status | sed '/^Filesystem /,$d; /^healthy$/d; /^warning: /d; /^all is well$/d; /certificates are .* for .* days$/d') || true
     registered=$(sed -n '1s/.* sees brokers: //p' <<< "$problems")
     notes=$(sed -n '/^note: /p' <<< "$problems")
-    problems=$(sed '1d; /^note: /d' <<< "$problems")
+    # Older nodes advise against a restart, even if they are the sick one.
+    problems=$(sed '1d; /^note: /d; s/Do not restart or replace this node/Before a restart, find the sick node/' <<< "$problems")
   fi
   registered=${registered:-$(list_brokers)}
   are_certificates_fresh || certificates='certificates not renewed, '

@@ -1,4 +1,4 @@
-# On a node: stops Kafka for a restore, prepares the restored volume, and checks the restored topics.
+# On a node: stops Kafka for a restore, prepares the restored volume, and checks and repairs the restored topics.
 # Prints the topics that have partitions on the data volume, but that the cluster does not list. A broker appends -stray to the directory
 # of such a partition when it starts (LogManager in Kafka). Older strays came with the backup; this instance wrote node.env.
 list_lost_topics() {
@@ -42,4 +42,25 @@ stop_containers() {
   [ -z "$containers" ] || docker stop -t 60 $containers || return
   # The volume is set aside, and Kafka has left the ends of its indexes in the page cache.
   timeout 60 sync -f "$MOUNT" || true
+}
+
+# The tool asks one broker at a time, and by default omits the transactions of the last 15 minutes.
+list_hanging_transactions() {
+  local broker
+  for broker in $BROKERS; do transactions find-hanging --broker-id "$broker" --max-transaction-timeout 0 || return; done
+}
+
+# abort_transaction TOPIC PARTITION START_OFFSET: fails unless a transaction is still open at that offset.
+abort_transaction() { transactions abort "--topic=$1" --partition "$2" --start-offset "$3"; }
+
+transactions() { tool timeout 100 kafka-transactions --bootstrap-server $BOOTSTRAP "$@" < /dev/null; }
+
+# ask_groups KIND OPTION...: unlike group_tool, it keeps the two streams apart, which would otherwise mix within a line.
+ask_groups() { tool timeout 100 "kafka-$1-groups" --bootstrap-server $BOOTSTRAP --timeout 60000 "${@:2}" < /dev/null; }
+
+# reset_offsets KIND GROUP: reads lines of TOPIC,PARTITION,OFFSET. Kafka refuses that for an active group. Older tools can't read a pipe.
+reset_offsets() {
+  # shellcheck disable=SC2016  # the container's shell expands it
+  tool timeout 100 sh -c 'cat > /tmp/offsets && exec "$@" /tmp/offsets' sh "kafka-$1-groups" --bootstrap-server $BOOTSTRAP \
+    --reset-offsets --execute "--group=$2" --from-file
 }

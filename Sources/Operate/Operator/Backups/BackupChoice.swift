@@ -37,7 +37,7 @@ struct BackupChoice: Planning {
     }
     let skipped: [String] = incomplete.map(\.time).filter { $0 > chosen.time }
     if !skipped.isEmpty {
-      draft.plan.add("Skip these newer backups, because they lack a broker: \(skipped.joined(by: " ")).")
+      draft.plan.note("Skip these newer backups, because they lack a broker: \(skipped.joined(by: " ")).")
     }
     return chosen
   }

@@ -43,7 +43,7 @@ struct DataDeletion {
     let size: Int = inventory.allVolumes.reduce(0) { $0 + $1.volume.size }
     // Amazon EBS pricing, standard snapshots in us-east-1.
     if takesSnapshots && size > 0 {
-      draft.plan.add(
+      draft.plan.note(
         "At about 0.05 USD per GB of written data, the snapshots cost up to \((size + 19) / 20) USD a month."
       )
     }

@@ -90,9 +90,9 @@ final class Restoration: Applying {
     // The listing may omit an instance for a moment, which must be stopped all the same.
     let old: [Member] = plan.inventory.members(among: plan.stale)
     if !old.isEmpty { console.log("Stopping Kafka on the old instances") }
-    let running: [ID<Instance>] = try old.concurrentMap { [context] in
-      try context.answer(to: .stopContainers, from: $0) == nil ? $0.id : nil
-    }.compactMap(\.self)
+    let running: [ID<Instance>] = zip(old, try context.call(.stopContainers, on: old)).filter { !$1.isSuccess }.map(
+      \.0.id
+    )
     if !running.isEmpty {
       console.log(
         "Warning: could not stop Kafka on \(running.joined(by: " ")). Until the termination, it may accept records, which will be lost."
@@ -138,6 +138,7 @@ final class Restoration: Applying {
       try deployer.watch(in: execution).run(awaitDeployment)
     }
     try execution.planAgain { draft in
+      try draft.readAhead(deployer.readings)
       try deployer.plan(launching: [], in: draft)
       guard Set(restoredIDs).isSubset(of: draft.inventory.dataVolumeIDs) else {
         throw Failure(
@@ -230,24 +231,25 @@ final class Restoration: Applying {
         return problem
       }
     }
-    try HealthWait(in: execution).run(repairingBy: acceptCopies)
-    try execution.wait { try cluster.nodeFunctions.voters.firstResult(of: problem(withVoter:)) }
+    try HealthWait(in: execution).run(showing: cluster.brokers, repairingBy: acceptCopies)
+    try execution.wait(until: problemWithVoters)
   }
 
-  private func problem(withVoter broker: Int) throws -> String? {
-    guard let member: Member = inventory.runningMember(of: broker) else {
+  private func problemWithVoters() throws -> String? {
+    let voters: [Int] = cluster.nodeFunctions.voters
+    if let broker: Int = voters.first(where: { inventory.runningMember(of: $0) == nil }) {
       return "broker \(broker) has no running instance"
     }
-    let result: ProcessResult = try context.nodes.call(.checkOwnVoter, on: member.instance)
-    let problem: String? =
-      result.isSuccess ? result.outputText.lines.first : "its node is unreachable: \(result.errorText.lastLine)"
-    return problem.map { "broker \(broker): \($0)" }
+    let members: [Member] = voters.compactMap(inventory.runningMember)
+    return zip(voters, try context.call(.checkOwnVoter, on: members)).firstResult { broker, result in
+      let problem: String? =
+        result.isSuccess ? result.outputText.lines.first : "its node is unreachable: \(result.errorText.lastLine)"
+      return problem.map { "broker \(broker): \($0)" }
+    }
   }
 
   /// A node that starts later than the others can't tell that they were restored too.
   private func acceptCopies() throws {
-    for member in newMembers where member.isRunning && member.disk != nil {
-      try context.answer(to: .acceptCopy, from: member)
-    }
+    try context.call(.acceptCopy, on: newMembers.filter { $0.isRunning && $0.disk != nil })
   }
 }

@@ -43,6 +43,7 @@ struct RestorePlan: Planning {
     let choice: BackupChoice = BackupChoice(draft: draft)
     (self.draft, deployer, backup) = (draft, Deployer(in: draft), try choice.backup(upTo: limit))
     sources = try choice.sources(in: backup)
+    try draft.readAhead(deployer.readings + Draft.userData(of: draft.inventory.members))
     outdated = inventory.dataVolumeIDs.filter { !reused.contains($0) }
     stale = try inventory.members.filter { try !isRestored($0) }.map(\.id)
     order = StartOrder(for: backup, of: cluster, replacing: stale)
@@ -126,9 +127,9 @@ struct RestorePlan: Planning {
       )
       draft.plan.ask("Continue?")
     }
-    draft.plan.add(snapshotTimes)
+    draft.plan.note(snapshotTimes)
     if backup.fit == .unknown {
-      draft.plan.add(
+      draft.plan.note(
         "The backup does not record which files it requires. If the cluster has been grown, migrated, secured or upgraded since, use the files of that time instead."
       )
     }
@@ -140,7 +141,7 @@ struct RestorePlan: Planning {
       )
     }
     for broker in Set(backup.parts.map(\.broker)).subtracting(cluster.brokers).sorted() {
-      draft.plan.add("Broker \(broker) is not restored, because it is no longer in the profile.")
+      draft.plan.note("Broker \(broker) is not restored, because it is no longer in the profile.")
     }
     order?.plan(in: draft, zones: zones)
     draft.plan.allow(.untag, on: reused, "Remove the tag \(RestoreTag.key) from \(reused.joined(by: " ")) at the end.")
@@ -165,7 +166,7 @@ struct RestorePlan: Planning {
       try successors.planDifferences(of: member)
     }
     try inventory.nodesWithoutInstance.forEach(draft.planLaunch)
-    draft.plan.add("The new instances get the rendered files, including changes that roll has not applied.")
+    draft.plan.note("The new instances get the rendered files, including changes that roll has not applied.")
     for (_, volume) in inventory.allVolumes {
       guard let instance: ID<Instance> = volume.instance, (stale + inventory.terminating).contains(instance) else {
         continue
@@ -177,8 +178,10 @@ struct RestorePlan: Planning {
       )
     }
     if cluster.isSecured { draft.plan.add("Store the users' current passwords in Kafka.") }
+    RestoredTransactions.plan(in: draft)
+    RestoredOffsets.plan(in: draft)
     guard cluster.lifecycle.growth != nil else { return }
-    draft.plan.add(
+    draft.plan.note(
       "If the backup is from the middle of the cluster's growth, add the missing voters and replicas, and raise min.insync.replicas."
     )
   }

@@ -23,6 +23,7 @@ struct RestoreResult: Applying {
     try execution.verifyBrokers(renewed: cluster.brokers)
     try execution.verify(problem: problemWithVolumes)
     let lost: [String] = try lostTopics()
+    if lost.isEmpty { try repairClientState() }
     try execution.remember([.restored(time)])
     try aws.removeTags(RestoreTag.key, from: volumes, under: execution.plan)
     guard lost.isEmpty else {
@@ -36,19 +37,31 @@ struct RestoreResult: Applying {
     report()
   }
 
+  /// The snapshots are from different moments, so offsets and transactions can contradict the records.
+  private func repairClientState() throws {
+    console.progress.show(activity: "Repairing offsets and transactions")
+    let advice: String =
+      "Kafka is up, but keep your applications stopped until this has succeeded: \(script) restore \(time)"
+    // These times are the same when the command runs again. A volume that was set aside is older than its data.
+    let created: [Timestamp] = inventory.restoreVolumes.filter {
+      volumes.contains($0.volume.id) && $0.tag.started != nil
+    }.map(\.volume.createTime)
+    let member: Member = try member(of: cluster.brokers[0])
+    let cutoff: Timestamp =
+      created.min() ?? inventory.members.map(\.instance.launchTime).min() ?? member.instance.launchTime
+    try RestoredTransactions(execution: execution, cutoff: cutoff, advice: advice).abort(on: member)
+    try RestoredOffsets(execution: execution, cutoff: cutoff, key: "\(time) \(volumes.joined(by: " "))", advice: advice)
+      .lower(on: member)
+  }
+
   /// Stores in Kafka the passwords that the new instances derive from the current CA, which may have been rotated since the backup.
   private func reconcilePasswords() throws {
     let retry: String = "Run this command again: it resumes the restore."
     let members: [Member] = cluster.mechanism == "SCRAM-SHA-512" ? inventory.running : []
-    let changed: [String] = Set(
-      try members.flatMap {
-        try context.output(
-          of: .listChangedPasswords,
-          on: $0,
-          orFail: "could not read the passwords on \($0.id). \(retry)"
-        ).words
-      }
-    ).sorted()
+    let lists: [String] = try context.outputs(of: .listChangedPasswords, on: members) {
+      "could not read the passwords on \($0.id). \(retry)"
+    }
+    let changed: [String] = Set(lists.flatMap(\.words)).sorted()
     // The derived password of a user whose password was changed may be the one that has leaked.
     for member in members {
       try context.relay(
@@ -82,12 +95,10 @@ struct RestoreResult: Applying {
 
   /// The topics whose absence suggests that the backup doesn't fit the files.
   private func lostTopics() throws -> [String] {
-    let lists: [Int: [String]] = Dictionary(
-      uniqueKeysWithValues: try cluster.brokers.map { broker in
-        let failure: String = "could not compare the topics of broker \(broker). Run this command again."
-        return (broker, try context.output(of: .listLostTopics, on: member(of: broker), orFail: failure).words)
-      }
-    )
+    let outputs: [String] = try context.outputs(of: .listLostTopics, on: cluster.brokers.map(member)) {
+      "could not compare the topics of broker \($0.brokerName). Run this command again."
+    }
+    let lists: [Int: [String]] = Dictionary(uniqueKeysWithValues: zip(cluster.brokers, outputs.map(\.words)))
     let all: [String] = Set(lists.values.joined()).sorted()
     // Only the newest voter's volume is from the same moment as the cluster's metadata.
     guard !all.isEmpty, plan.backup.fit == .yes, let newest: [String] = plan.order.flatMap({ lists[$0.newestVoter] })

@@ -41,7 +41,7 @@ struct StartOrder {
         "Delete the cached metadata of broker \(copies.joined(by: ", ")) before it starts. The controllers' logs are kept."
       )
     }
-    draft.plan.add(
+    draft.plan.note(
       "If \(Set(early.compactMap { zones[$0] }).sorted().joined(by: " or ")) is down, Kafka cannot start. In that case, cancel, and give its broker "
         + "another zone in the profile. Then render with --allow-zone-change and the broker's id, and run this command again."
     )
@@ -93,7 +93,7 @@ struct StartOrder {
       }
     }
     if volume.taggedBroker == nil {
-      execution.console.logOnce("Broker \(broker): starting with \(volume.id)")
+      execution.console.progress.show("starting with \(volume.id)", of: broker)
       try execution.tag(volume.id, asDataVolumeOf: broker)
     }
     guard !cluster.dataVolume.isClaimed else { return nil }

@@ -1,3 +1,6 @@
+import Operations
+import AWS
+
 /// What a command, or a part of one, does once its plan is approved.
 typealias Work = (Execution) throws -> Void
 
@@ -12,7 +15,7 @@ protocol ChangingCommand: Command {
 }
 
 /// What a command requires of the cluster.
-struct Needs {
+struct Needs: Sendable {
   /// The kinds of ownership that need no question.
   var trusted: [Classification.Ownership] = [.own, .found]
   /// The kinds of ownership that are enough without a terminal, unless `--yes` would also answer all further questions.
@@ -39,12 +42,14 @@ extension ChangingCommand {
   var needs: Needs { Needs() }
 
   func run(in context: Context) throws -> Int32 {
+    var differs: Bool = false
     try ClusterLock.hold(in: context) {
       let draft: Draft = try Draft(in: context, needs: needs)
       defer { draft.cleanUp() }
       let work: Work = try plan(in: draft)
+      differs = draft.plan.hasDifferences
       try draft.approve().map(work)
     }
-    return 0
+    return differs && context.options.contains(.check) ? 1 : 0
   }
 }

@@ -14,6 +14,8 @@ struct Differences: CustomStringConvertible {
   private typealias Leaf = (path: String, value: String)
 
   let changes: [String]
+  /// Whether the new document has a value that the old one lacks.
+  let addsValues: Bool
 
   init(from old: YAMLNode?, to new: YAMLNode) {
     let before: [Leaf] = old.map { Self.leaves(of: $0, at: []) } ?? []
@@ -22,6 +24,7 @@ struct Differences: CustomStringConvertible {
     for leaf in before { balance[[leaf.path, leaf.value], default: 0] -= 1 }
     for leaf in after { balance[[leaf.path, leaf.value], default: 0] += 1 }
     let changed: [Leaf] = (before + after).filter { balance[[$0.path, $0.value]] != 0 }.uniqued { [$0.path, $0.value] }
+    addsValues = balance.values.contains { $0 > 0 }
     changes = changed.map(\.path).uniqued(by: \.self).map { path in
       func values(withSign sign: Int) -> String {
         let values: [Leaf] = changed.filter { $0.path == path && balance[[path, $0.value]]?.signum() == sign }

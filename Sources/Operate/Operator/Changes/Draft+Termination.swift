@@ -37,7 +37,7 @@ extension Draft {
     if endangered.isEmpty, let broker: Int = member.broker, inventory.dataVolumes(of: broker).isEmpty,
       !inventory.restoreVolumes.contains(where: { $0.volume.instance == member.id })
     {
-      plan.add("No data volume was found for broker \(broker). Its data may be deleted with the instance.")
+      plan.note("No data volume was found for broker \(broker). Its data may be deleted with the instance.")
     }
     return deleted.filter { !mayHoldData($0.volume, of: member) }
   }

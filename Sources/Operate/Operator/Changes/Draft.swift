@@ -16,6 +16,8 @@ final class Draft: Situated {
   var needsApproval: Bool = false
   /// The DNS records that every wait keeps up to date.
   var dns: DNSChanges?
+  /// What a roll does to each broker, in its order.
+  var brokerActions: [(broker: Int, action: BrokerUpdate.Action)] = []
   /// Removes what planning has created.
   var cleanUp: () -> Void = {}
   /// Whether the plan can lose data or widen access.
@@ -40,10 +42,9 @@ final class Draft: Situated {
     if !needs.acceptsInterruptedRestore { try context.checkNoRestoreIsPending(in: inventory) }
     if inventory.isStopped && !needs.acceptsStoppedCluster { throw context.stoppedFailure }
     let network: ClusterNetwork = try ClusterNetwork(of: records, in: context)
-    let classification: Classification = try Classification(
-      of: records,
-      evidence: AccountEvidence(records: records, network: network, context: context)
-    )
+    let evidence: AccountEvidence = AccountEvidence(records: records, network: network, context: context)
+    try evidence.readAhead()
+    let classification: Classification = try Classification(of: records, evidence: evidence)
     self.init(
       in: Situation(context: context, network: network, classification: classification, records: records),
       needs: needs
@@ -72,14 +73,14 @@ final class Draft: Situated {
   /// For a resource that has one of the cluster's names, but not its tags.
   func refuse(unrelated kind: String, named name: String) throws(Failure) {
     guard needs.acceptsUnrelatedResources else { throw Failure(unrelated: kind, named: name) }
-    plan.add("Keep the \(kind) \(name), which does not belong to this cluster.")
+    plan.note("Keep the \(kind) \(name), which does not belong to this cluster.")
   }
 
   /// Notes that the plan can lose data or widen access, which a cluster that doesn't exist yet can't.
   func markAsRisky() { isRisky = isRisky || inventory.hasVolumesOrInstances }
 
   func addRisk(_ sentence: String) {
-    plan.add(sentence)
+    plan.note(sentence)
     markAsRisky()
   }
 
@@ -96,7 +97,7 @@ final class Draft: Situated {
   var completedPlan: Plan {
     var completed: Plan = plan
     if context.effects.variable("USE_SSH") != nil {
-      completed.add("Reach the nodes over SSH if Systems Manager is denied, because USE_SSH is set.")
+      completed.note("Reach the nodes over SSH if Systems Manager is denied, because USE_SSH is set.")
     }
     if needsApproval && !plan.questions.contains(where: { $0.option == .yes }) { completed.ask("Apply this plan?") }
     return completed
@@ -114,7 +115,7 @@ final class Draft: Situated {
 
   /// Asks whose cluster it is, which no option answers.
   func doubtOwnership(because reason: String) {
-    plan.add(
+    plan.note(
       "Warning: this may be ANOTHER TEAM'S cluster named \(cluster.name). \(reason). "
         + "If it is yours, use the directory from which it was last launched. If that is this one, confirm it, which also allows delete --yes: "
         + "\(Self.command(printing: records.confirmation)) >> \(historyPath)"

@@ -18,8 +18,7 @@ final class Execution: Situated {
   init?(approving draft: Draft, readingSeconds: Int) throws {
     let (context, plan): (Context, Plan) = (draft.context, draft.completedPlan)
     if context.options.contains(.dryRun) {
-      // Scripts read the brokers' actions from the standard output of `roll --dry-run`.
-      (context.command == .roll ? context.console.log : context.console.print)(plan.text)
+      PlanReport(draft: draft).print()
       return nil
     }
     context.console.log(plan.text)
@@ -29,16 +28,25 @@ final class Execution: Situated {
       console.log("Press Ctrl-C within \(readingSeconds) seconds to cancel.")
       try context.effects.clock.sleep(seconds: Double(readingSeconds))
     }
+    context.effects.answers.endPlanning()
+    console.progress.show(activity: "Applying the plan")
     try checkIsCurrent(orElse: "nothing was changed")
     try remember(draft.history.pending)
   }
 
   /// Has a second plan approved, for changes that can be computed only after the first has been applied.
   func planAgain(_ make: (Draft) throws -> Void) throws {
+    context.effects.answers.forget()
     try reload()
     let draft: Draft = Draft(in: situation, needs: needs)
     try make(draft)
+    // An Auto Scaling group may have launched an instance meanwhile, but the plan must have seen the data volumes.
     try reload()
+    guard inventory.dataVolumeIDs == draft.inventory.dataVolumeIDs else {
+      throw Failure(
+        "the data volumes have changed meanwhile, so only the first plan was applied. Run this command again."
+      )
+    }
     let second: Plan = draft.completedPlan
     console.log(second.text)
     let approved: ApprovedPlan = try second.approve(after: plan, confirmingBy: context.confirm)
@@ -78,6 +86,7 @@ final class Execution: Situated {
 
   private func checkIsCurrent(orElse outcome: String) throws {
     let planned: Set<[String]> = inventory.basis
+    context.effects.answers.forget()
     try reload()
     let changed: [String] = Set(planned.symmetricDifference(inventory.basis).map { $0[0] }).sorted()
     guard changed.isEmpty else {
@@ -121,9 +130,10 @@ final class Execution: Situated {
   /// Lists the resources again, and throws unless `problem` finds none.
   ///
   /// It tries several times, because changes appear with a delay (EC2 API reference, "Eventual consistency").
-  func verify(advice: String? = nil, problem: () throws -> String?) throws {
+  /// A `problem` that is not about instances or volumes needs no new listing for its first try.
+  func verify(advice: String? = nil, relistsFirst: Bool = true, problem: () throws -> String?) throws {
     for attemptsLeft in (0..<6).reversed() {
-      try reload()
+      if relistsFirst || attemptsLeft < 5 { try reload() }
       guard let reason: String = try problem() else { return }
       if attemptsLeft == 0 {
         throw Failure(
@@ -147,12 +157,6 @@ extension Inventory {
   }
 }
 
-extension Plan {
-  fileprivate var text: String {
-    (["Plan:"] + (sentences.isEmpty ? ["Nothing to change."] : sentences)).joined(separator: "\n  ")
-  }
-}
-
 extension Context {
   /// The first line of the history.
   var place: History.Fact { .place(account: account, region: region) }
@@ -162,6 +166,7 @@ extension Context {
   /// No answer means no.
   func confirm(_ question: Plan.Question) throws {
     if options.contains(where: { $0.rawValue == question.option?.rawValue }) { return }
+    defer { effects.answers.forget() }
     if let answer: String = question.answer {
       if try console.ask(question.text) == answer { return }
       throw Failure("cancelled, because the answer was not \(answer). To confirm without a prompt, pass --yes.")

@@ -15,13 +15,27 @@ struct HealthWait: Applying {
 
   /// - Parameters:
   ///   - calm: the seconds for which there must be no problem; by default, those in `CALM`.
+  ///   - starting: the brokers whose progress it shows.
   ///   - repair: runs after each look that finds a problem.
   /// - Throws: `Failure`, if a problem outlasts `PATIENCE`.
-  func run(calm: Int? = nil, repairingBy repair: () throws -> Void = {}) throws {
-    try wait(calm: calm, hint: nil, for: { try problems(ignoring: nil) }, repairingBy: repair)
+  func run(calm: Int? = nil, showing starting: [Int] = [], repairingBy repair: () throws -> Void = {}) throws {
+    func look() throws -> String? {
+      for broker in starting { console.progress.show(stepOfStart(of: broker), of: broker) }
+      return try problems(ignoring: nil)
+    }
+    try wait(calm: calm, hint: nil, for: look, repairingBy: repair)
+    starting.forEach(console.progress.showIsUp)
     try execution.remember([.launched(cluster.brokers)])
     // Any other command that sees all brokers up has finished an interrupted `replace`.
     for broker in cluster.brokers where context.command != .replace { try execution.forget(.replacement(of: broker)) }
+  }
+
+  private func stepOfStart(of broker: Int) -> String {
+    guard let member: Member = inventory.members(of: broker).first else {
+      return "waiting for an instance with its data volume"
+    }
+    guard member.isRunning else { return "waiting for \(member.id) to start" }
+    return member.disk == nil ? "waiting for the data volume on \(member.id)" : "waiting for Kafka on \(member.id)"
   }
 
   /// Waits until the cluster can do without a broker.
@@ -29,7 +43,7 @@ struct HealthWait: Applying {
   /// If its volume `isLost`, the others also take over its partitions.
   func run(without broker: Int, isLost: Bool = false, hint: String? = nil) throws {
     if cluster.brokers == [broker] { return }
-    console.log("Broker \(broker): checking that all other brokers are in sync")
+    console.progress.show("checking that all other brokers are in sync", of: broker)
     func look() throws -> String? {
       try (isLost ? askAnyNode(.tryElection(without: broker), ignoring: [broker]) : nil) ?? problems(ignoring: broker)
     }

@@ -25,12 +25,15 @@ extension Context {
     let deadline: Double =
       effects.clock.now + Double(min(seconds, effects.seconds(in: "PATIENCE") ?? Self.defaultPatience))
     var reported: String?
+    let activity: String = console.progress.activity
+    defer { console.progress.show(activity: activity) }
     while case .waiting(let reason) = try look() {
       if let reason {
         guard effects.clock.now < deadline else { throw Failure("timed out: \(reason). \(advice ?? usualAdvice)") }
         if reason != reported { console.log("Waiting: \(reason)\(hint.map { ". \($0)" } ?? "")") }
       }
       reported = reason
+      console.progress.show(activity: "Waiting: \(reason?.lines.first ?? "the cluster must stay healthy for a while")")
       try effects.pause(seconds: 5)
     }
   }

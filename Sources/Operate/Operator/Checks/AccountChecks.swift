@@ -53,7 +53,7 @@ struct AccountChecks: Sendable {
     }
     if needsCapacity {
       draft.allowReading(forSeconds: 5)
-      draft.plan.add(
+      draft.plan.note(
         draft.cluster.resources.cost.map { "The cluster costs \($0)." }
           ?? "The monthly cost is unknown; run kafka-cloud-init plan to see which prices are missing."
       )

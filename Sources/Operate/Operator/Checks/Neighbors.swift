@@ -38,7 +38,7 @@ struct Neighbors {
           || context.backupPolicies(of: other).contains { $0.state == .enabled }
       }
       if case .known(true) = isIndependent { continue }
-      plan.add(
+      plan.note(
         "Warning: the cluster \(other) has the same ID, and depends on this backup policy. \(consequence) To give it a policy of its own, "
           + "render \(other) and run its cluster.sh launch."
       )

@@ -19,7 +19,7 @@ struct OlderFilesCheck: Planning {
     let node: ClusterDescription.Node = cluster.nodes[0]
     let template: TemplateReference? = try nextTemplate(of: node)
     let own: String = try context.files.userData(of: node).hash
-    let deployed: String = try template.flatMap(aws.version)?.userData.hash ?? UserData("").hash
+    let deployed: String = try template.flatMap(context.version)?.userData.hash ?? UserData("").hash
     let wasDeployed: Bool =
       try deployed != own && template.map(aws.allVersions)?.contains { $0.userData.hash == own } == true
     // The files look like the next step. But if an earlier version has them, somebody has deployed them and gone back since.
@@ -30,11 +30,13 @@ struct OlderFilesCheck: Planning {
     let hasWholeLineage: Bool = !cluster.earlierHashes.isEmpty && !cluster.hadFiles(hashed: Lineage.gap)
     let wasOvertaken: Bool = cluster.earlierHashes.isEmpty && !isTemplateDescended || !isDescended && wasDeployed
     if hasWholeLineage || history.hasRecordedLaunch && wasOvertaken {
-      draft.plan.add(
+      draft.plan.note(
         "These files are not based on what is deployed, so they may undo somebody else's change. Did you run git pull?"
       )
     } else {
-      draft.plan.add("These files do not record what they were rendered over, so they may undo somebody else's change.")
+      draft.plan.note(
+        "These files do not record what they were rendered over, so they may undo somebody else's change."
+      )
       guard console.isInteractive else { return }
     }
     draft.plan.ask("The plan can lose data or widen access. Apply it from these files?")

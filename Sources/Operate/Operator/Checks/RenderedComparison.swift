@@ -1,3 +1,4 @@
+import Platform
 import AWS
 import Operations
 import Text
@@ -45,12 +46,12 @@ extension Situated {
     guard let group: String = running ?? (cluster.launch.createsGroups ? node.group : nil) else {
       return TemplateReference(latestOf: node.group)
     }
-    return try aws.autoScalingGroup(named: group)?.template
+    return try context.autoScalingGroup(named: group)?.template
   }
 
   /// What the node's next instance would get; nil without a launch template.
   func nextVersion(of node: ClusterDescription.Node) throws -> TemplateVersion? {
-    try nextTemplate(of: node).flatMap(aws.version)
+    try nextTemplate(of: node).flatMap(context.version)
   }
 
   /// How the launch template of the node's next instance differs from the rendered files, as a clause.
@@ -58,7 +59,7 @@ extension Situated {
     guard let template: TemplateReference = try nextTemplate(of: node) else {
       return "found no launch template for the Auto Scaling group of broker \(node.broker)"
     }
-    guard let version: TemplateVersion = try aws.version(template) else {
+    guard let version: TemplateVersion = try context.version(template) else {
       return "found no launch template \(template.label)"
     }
     let userData: UserData = version.userData
@@ -100,14 +101,11 @@ extension Situated {
 
   /// Those of the brokers whose next instances get a launch template that no deployment updates.
   func nodesWithOwnTemplate(among brokers: [Int]) throws -> [ClusterDescription.Node] {
-    let templates: Memo<String, TemplateReference?> = Memo()
-    return try cluster.nodes(of: brokers).filter { node in
+    try cluster.nodes(of: brokers).filter { node in
       guard let group: String = inventory.members(of: node.broker).compactMap(\.group).first,
         !cluster.launch.tracksResources || group != node.group
       else { return false }
-      let template: TemplateReference? = try templates.value(for: group) {
-        try aws.autoScalingGroup(named: group)?.template
-      }
+      let template: TemplateReference? = try context.autoScalingGroup(named: group)?.template
       return template?.name != node.group || template?.version != TemplateReference.latestVersion
     }
   }
@@ -131,6 +129,7 @@ extension Execution {
     try verify(advice: advice) { inventory.problemWithBrokers }
     try context.checkIsUnambiguous(inventory)
     if renewed.isEmpty { return }
+    _ = try inventory.members(ofAny: renewed).concurrentMap { [context] in try context.userData(of: $0.id) }
     try verify(advice: advice) { try cluster.nodes(of: renewed).firstResult(of: problem(withNewInstanceOf:)) }
   }
 }

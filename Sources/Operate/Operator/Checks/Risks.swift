@@ -21,7 +21,7 @@ struct Risks: Planning {
     } else if context.command != .restore, classification.state == .launched,
       try !history.hasRecorded(context.retention())
     {
-      draft.plan.add(
+      draft.plan.note(
         "Nothing shows how long the data volumes have kept their records and offsets. Kafka will DELETE those that the rendered files do not keep."
       )
       askAboutDeletion()

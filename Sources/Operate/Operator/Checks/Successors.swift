@@ -47,7 +47,7 @@ struct Successors: Planning {
         )
       }
       console.logOnce("Note: skipped the dry run of the new instances. \(error.message)")
-      draft.plan.add(
+      draft.plan.note(
         "EC2 did not confirm that new instances can be launched. If they cannot, a terminated broker stays down."
       )
     }
@@ -73,7 +73,7 @@ struct Successors: Planning {
     old["ElasticIP"] = Self.list(instance.elasticAddresses)
     guard let data: TemplateData = try nextVersion(of: node)?.data else {
       let lost: [String] = Differences(from: old, to: .null).changes.map { $0.bytewise.replacing(" → none", with: "") }
-      return draft.plan.add(
+      return draft.plan.note(
         "The successor of \(member.id) gets only the rendered settings, in place of these: \(lost.joined(by: "; "))."
       )
     }
@@ -91,7 +91,7 @@ struct Successors: Planning {
     )
     let changes: Differences = Differences(from: old, to: new)
     if !changes.isEmpty {
-      draft.plan.add("\(member.id) differs from its launch template, so its successor changes\(changes).")
+      draft.plan.note("\(member.id) differs from its launch template, so its successor changes\(changes).")
     }
   }
 
@@ -135,7 +135,7 @@ extension Situated {
   /// Throws if an Auto Scaling group would not replace one of these instances once it is terminated.
   func checkGroupsReplace(_ members: [Member]) throws {
     for group in Set(members.compactMap(\.group)).sorted()
-    where try aws.autoScalingGroup(named: group)?.replacesInstances == false {
+    where try context.autoScalingGroup(named: group)?.replacesInstances == false {
       throw Failure(
         "the Auto Scaling group \(group) is suspended, so it would not replace a terminated instance. To resume it, run \(script) start."
       )
@@ -150,7 +150,7 @@ extension Situated {
       guard let zone: String = node.zone else { continue }
       let own: [String] = inventory.members(of: node.broker).compactMap(\.group)
       for group in own.isEmpty ? [pasted].compactMap(\.self) : own
-      where try aws.autoScalingGroup(named: group)?.availabilityZones?.contains(zone) != true {
+      where try context.autoScalingGroup(named: group)?.availabilityZones?.contains(zone) != true {
         throw Failure(
           "the Auto Scaling group \(group) cannot launch in \(zone). Suspend its process AZRebalance, replace its subnet in the old zone "
             + "with one in the new zone, and run this command again."

@@ -12,7 +12,7 @@ struct AuthorityCommand: ChangingCommand {
     }
     try authority.checkMatchesFirstBroker(in: draft)
     if authority.replacesDeletedCA {
-      draft.plan.add("The CA of the running brokers has been deleted.")
+      draft.plan.note("The CA of the running brokers has been deleted.")
       draft.plan.ask("Create a new CA? All nodes and clients must then switch to it.", answeredBy: nil)
     }
     let bundle: Bundle? = Bundle(in: context)

@@ -36,7 +36,7 @@ struct DeleteCommand: ChangingCommand {
     let data: DataDeletion? = try context.options.contains(.andData) ? DataDeletion(planningIn: draft) : nil
     if data == nil { planKeptVolumes(in: draft) }
     for volume in draft.inventory.otherVolumes {
-      draft.plan.add(
+      draft.plan.note(
         "Keep the volume \(volume.id), which has failed or belongs to no broker. It is billed until you delete it."
       )
     }
@@ -111,7 +111,7 @@ struct DeleteCommand: ChangingCommand {
   private func planKeptDelivery(in draft: Draft) {
     guard draft.cluster.launch.tracksResources, draft.records.recordedVPC != nil else { return }
     let ids: [String] = [.zone, .securityGroup, .role].flatMap { draft.records.recorded($0) }
-    draft.plan.add(
+    draft.plan.note(
       "Keep what was created for an earlier delivery method: \(ids.joined(by: " ")). To delete that too, restore the earlier delivery, "
         + "render, and run \(draft.script) delete first."
     )
@@ -135,7 +135,7 @@ struct DeleteCommand: ChangingCommand {
       )
     }
     for group in draft.inventory.groups
-    where try !groups.contains(group) && draft.aws.autoScalingGroup(named: group)?.isBeingDeleted == false {
+    where try !groups.contains(group) && draft.context.autoScalingGroup(named: group)?.isBeingDeleted == false {
       throw Failure(
         "the Auto Scaling group \(group) was not created by this script, and would replace the terminated instances. Delete it first: "
           + "aws autoscaling delete-auto-scaling-group --region \(draft.context.region) --force-delete --auto-scaling-group-name \(group)"
@@ -148,7 +148,7 @@ struct DeleteCommand: ChangingCommand {
     for (broker, volume) in draft.inventory.allVolumes {
       let limit: String =
         draft.inventory.dataVolumeIDs.contains(volume.id) ? "" : " It is set aside, so only restore can use it."
-      draft.plan.add(
+      draft.plan.note(
         "Keep the data volume \(volume.id) of broker \(broker) (\(volume.size) GiB), which is still billed.\(limit)"
       )
     }

@@ -12,11 +12,12 @@ struct LaunchCommand: ChangingCommand {
 
   func plan(in draft: Draft) throws -> Work {
     let (brokers, missing): ([Int], [Int]) = (draft.cluster.brokers, draft.inventory.brokersWithoutInstance)
+    let deployer: Deployer = Deployer(in: draft)
+    try draft.readAhead(deployer.readings + (missing.isEmpty ? [] : LaunchChecks.readings))
     let untagged: [UntaggedInstance] =
       try missing.isEmpty ? [] : UntaggedSearch(context: draft.context, inventory: draft.inventory).run()
     let lost: LostVolumes? = try LaunchChecks(draft: draft, untagged: untagged).run()
     try ZoneConsequences(draft: draft).planForTrackedZone()
-    let deployer: Deployer = Deployer(in: draft)
     deployer.request = DeploymentRequest(held: lost?.held ?? [], blank: lost?.brokers ?? [], untagged: untagged)
     let discarded: [Inventory.DataVolume] = try planReturnOfEarlierVolumes(in: draft)
     deployer.request.discardedVolumes = discarded.map(\.volume.id)
@@ -36,7 +37,7 @@ struct LaunchCommand: ChangingCommand {
         try execution.waitUntilSetAside([blank])
       }
       try deploy(with: deployer, after: lost, in: execution)
-      try execution.growFileSystems()
+      try execution.growFileSystems(except: missing)
       if execution.cluster.dns.isWrittenByOperator {
         // No broker starts before it can resolve the others.
         try execution.waitForInstances()
@@ -75,7 +76,7 @@ struct LaunchCommand: ChangingCommand {
 
   private func waitForBrokers(new: [Int], after lost: LostVolumes?, in execution: Execution) throws {
     execution.console.log("Waiting for the brokers. A first boot takes several minutes.")
-    try HealthWait(in: execution).run {
+    try HealthWait(in: execution).run(showing: new) {
       if lost?.needsHelpToStart == true { try lost?.startBlankBrokers(in: execution) }
     }
     for member in execution.inventory.running where execution.cluster.isSecured {

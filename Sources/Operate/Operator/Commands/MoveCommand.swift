@@ -33,7 +33,7 @@ struct MoveCommand: ChangingCommand {
     )
     let others: [Int] = context.cluster.brokers.filter { !brokers.contains($0) }
     if !others.isEmpty {
-      draft.plan.add("Broker \(others.joined(by: ", ")) deletes each of its replicas once the new one is in sync.")
+      draft.plan.note("Broker \(others.joined(by: ", ")) deletes each of its replicas once the new one is in sync.")
     }
 
     return { execution in

@@ -76,7 +76,7 @@ struct RotateAuthorityCommand: ChangingCommand {
       )
     }
     for later in Step.allCases.dropFirst(step.rawValue) {
-      draft.plan.add("Not in this run: step \(later.rawValue), in which \(later.goal).")
+      draft.plan.note("Not in this run: step \(later.rawValue), in which \(later.goal).")
     }
 
     return { execution in

@@ -98,7 +98,7 @@ struct ReplaceCommand: ChangingCommand {
     }
     for member in nameless
     where member.instance.zone == zone && !former.contains(where: { $0.id == member.id && $0.broker != nil }) {
-      draft.plan.add(
+      draft.plan.note(
         "Keep \(member.id), which has no broker and may be booting. If it has attached no data volume ten minutes after one is free, terminate it yourself."
       )
     }

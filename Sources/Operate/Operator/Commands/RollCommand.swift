@@ -33,13 +33,14 @@ private final class Roll {
     (deployer, missing) = (Deployer(in: draft), draft.inventory.brokersWithoutInstance)
     if !isDryRun { try Self.checkIsRunning(with: deployer.provisioner, in: draft) }
     let present: [Int] = Set(draft.cluster.brokers).subtracting(missing).sorted()
+    let members: [Member] = draft.inventory.members(ofAny: present)
+    try draft.readAhead([Self.askNodes] + deployer.readings + Draft.userData(of: members))
     let survey: BrokerUpdates = try BrokerUpdates(of: present, provisioner: deployer.provisioner, in: draft)
     (updates, unfixed) = (survey.updates, survey.unfixed)
+    draft.brokerActions = missing.map { ($0, .replace) } + updates.map { ($0.broker, $0.action) }
     if isDryRun {
       // Scripts read these lines, so they come before any check that refuses the roll.
-      (missing.map { "\($0) replace" } + updates.map { "\($0.broker) \($0.action.rawValue)" }).forEach(
-        draft.console.print
-      )
+      for (broker, action) in draft.brokerActions { draft.console.print("\(broker) \(action.rawValue)") }
       try Self.checkIsRunning(with: deployer.provisioner, in: draft)
     }
     let planner: BrokerPlanner = BrokerPlanner(draft: draft, deployer: deployer)
@@ -66,6 +67,27 @@ private final class Roll {
     topics?.report.map(draft.console.print)
   }
 
+  /// Asks each node all that the plan needs to know of it, with one request.
+  @Sendable private static func askNodes(in draft: Draft) throws {
+    let (context, cluster): (Context, ClusterDescription) = (draft.context, draft.cluster)
+    let members: [Member] = draft.inventory.members(ofAny: cluster.brokers).filter(\.isRunning)
+    let common: [NodeFunction] =
+      [.describeFiles(markers: cluster.fixes.map(\.marker)), .printComposeFile]
+      + (cluster.isSecured ? [.printACLs, .printGrants] : [])
+      + (cluster.keepsUncleanElections ? [.printElectionTimes] : [])
+    let topics: [NodeFunction]? = try cluster.topics.map {
+      [.isRegistered(broker: cluster.brokers[0]), .compareTopics(with: try context.files.topics(), limits: $0)]
+    }
+    let ofFirst: [NodeFunction] = (topics ?? []) + (cluster.nodes.count > 1 ? [.listFewReplicas] : [])
+    try context.askAhead(
+      members.compactMap { member in
+        member.broker.map {
+          (member.instance, common + [.printRank(of: $0)] + ($0 == cluster.brokers[0] ? ofFirst : []))
+        }
+      }
+    )
+  }
+
   private var areBrokersCurrent: Bool { updates.isEmpty && missing.isEmpty && unfixed.isEmpty }
 
   /// A roll changes a cluster that exists.
@@ -89,14 +111,14 @@ private final class Roll {
 
   private func planBrokers(with planner: BrokerPlanner, in draft: Draft) throws {
     for update in updates { try plan(update, with: planner, in: draft) }
-    for (_, reason) in unfixed { draft.plan.add(reason) }
-    if areBrokersCurrent { draft.plan.add("No broker needs a restart or a new instance.") }
+    for (_, reason) in unfixed { draft.plan.add(reason, as: .manualChange) }
+    if areBrokersCurrent { draft.plan.note("No broker needs a restart or a new instance.") }
     let rebalances: Bool = try draft.cluster.brokers.allSatisfy {
       try draft.context.files.composeFile(of: $0).setting("AUTO_LEADER_REBALANCE_ENABLE")?.lowercased() != "false"
     }
     restoresLeaders =
       draft.cluster.nodes.count > 1 && rebalances && (!missing.isEmpty || updates.contains { $0.action != .grant })
-    if restoresLeaders { draft.plan.add("At the end, return each partition to its preferred leader.") }
+    if restoresLeaders { draft.plan.note("At the end, return each partition to its preferred leader.") }
   }
 
   private func plan(_ update: BrokerUpdate, with planner: BrokerPlanner, in draft: Draft) throws {
@@ -115,24 +137,26 @@ private final class Roll {
     guard draft.cluster.stage?.name == StageKind.addNodes.rawValue, !draft.records.hasReached(.done) else {
       return try planner.planOutage(of: broker)
     }
-    draft.plan.add(
+    draft.plan.note(
       "Broker \(broker) goes down only after the copy. Topics with `replicas: 1` in the profile can be offline meanwhile."
     )
   }
 
   func apply(in execution: Execution) throws {
     let (cluster, stage): (ClusterDescription, StageRun) = (execution.cluster, StageRun(execution: execution))
+    execution.console.progress.enqueue(missing + updates.map(\.broker))
     try pulls.run(isDeployed: false, in: execution)
     try topics?.prepare(in: execution)
     try stage.begin()
     try deployer.apply(launching: cluster.brokers, in: execution)
     try pulls.run(isDeployed: true, in: execution)
-    if updates.isEmpty { try execution.growFileSystems() }
+    if updates.isEmpty { try execution.growFileSystems(except: missing) }
     try stage.continueAfterDeployment()
     try checkTemplates(for: updates, in: execution)
     if !missing.isEmpty { updates = try updatesOfNewInstances(in: execution) + updates }
     for update in updates { try BrokerRoll(execution: execution, launcher: deployer.provisioner.launcher).run(update) }
     try HealthWait(in: execution).runUnlessReplicating(calm: 0)
+    execution.console.progress.show(activity: "Verifying the result")
     try stage.finish()
     try deployer.verify(in: execution)
     try execution.verifyBrokers(renewed: cluster.brokers)

@@ -31,7 +31,7 @@ struct StartCommand: ChangingCommand {
       guard missing.isEmpty else {
         throw Failure("broker \(missing.joined(by: ", ")) has no instance. Run \(context.script) launch.")
       }
-      try HealthWait(in: execution).run()
+      try HealthWait(in: execution).run(showing: context.cluster.brokers)
       try execution.verify {
         try problemWithSupervision(in: execution) ?? execution.inventory.problemWithBrokers
       }

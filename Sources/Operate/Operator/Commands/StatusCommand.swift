@@ -5,12 +5,25 @@ import Text
 
 struct StatusCommand: Command {
   func run(in context: Context) throws -> Int32 {
-    let console: Console = context.console
+    let report: StatusReport = StatusReport(in: context)
+    do {
+      try check(in: context, into: report)
+    } catch let failure as Failure {
+      report.record(failure)
+      context.console.print(document: report.document)
+      throw failure
+    }
+    context.console.print(document: report.document)
+    return report.isHealthy ? 0 : 1
+  }
+
+  private func check(in context: Context, into report: StatusReport) throws {
     let inventory: Inventory = try context.inventory()
     if inventory.isStopped {
       for member in inventory.members {
-        console.print("\(member.brokerName) \(member.id) \(member.instance.state.rawValue)")
+        context.console.print("\(member.brokerName) \(member.id) \(member.instance.state.rawValue)")
       }
+      for node in context.cluster.nodes { report.record(node, in: Survey(of: inventory).condition(of: node.broker)) }
       throw context.stoppedFailure
     }
     let upkeep: BackgroundJob<[Upkeep.Messages], any Error> = BackgroundJob(
@@ -21,79 +34,84 @@ struct StatusCommand: Command {
     }
     let survey: Survey = try Survey(of: inventory, in: context)
 
-    let areBrokersHealthy: Bool = try printBrokers(of: survey, in: context)
-    try printOtherAdvice(on: survey, in: context)
-    let suspended: [String] = try suspendedGroups.value()
-    for group in suspended {
-      console.print(
-        "The Auto Scaling group \(group) is suspended, so it would not replace a failed instance. To resume it, run \(context.script) start"
+    for node in context.cluster.nodes {
+      let condition: BrokerCondition = survey.condition(of: node.broker)
+      report.add(
+        node,
+        in: condition,
+        advice: try BrokerAdvice(survey: survey, context: context).lines(for: node.broker, in: condition)
+      )
+    }
+    try addOtherAdvice(on: survey, in: context, to: report)
+    for group in try suspendedGroups.value() {
+      report.add(
+        problem:
+          "The Auto Scaling group \(group) is suspended, so it would not replace a failed instance. To resume it, run \(context.script) start"
       )
     }
     try context.checkNoRestoreIsPending(in: inventory)
-    if !survey.answers.isEmpty && context.history.isOnlyPrepared {
-      console.log(
-        "Warning: the launch is not finished\(context.cluster.launch.alarms.isEmpty ? "" : ", so there are no alarms"). Run \(context.script) prepare again."
-      )
-    }
-    for user in context.cluster.clients.users {
-      try SavedCertificate(of: user.name, in: context).map { console.print($0.notice) }
-    }
+    report.add(warnings: onUnfinishedCommands(in: survey, in: context), on: .errors)
+    report.add(
+      warnings: try context.cluster.clients.users.compactMap { try SavedCertificate(of: $0.name, in: context)?.notice },
+      on: .output
+    )
     for messages in try upkeep.value() {
-      messages.errors.forEach(console.log)
-      messages.results.forEach(console.print)
+      report.add(warnings: messages.errors, on: .errors)
+      if let backup: Upkeep.NewestBackup = messages.newestBackup {
+        context.console.print("Newest backup: \(backup.text)")
+        report.newestBackup = backup.time?.text
+      }
+      report.add(warnings: messages.results, on: .output)
     }
 
     // The first node has also checked the cluster as a whole.
-    guard areBrokersHealthy, suspended.isEmpty, let (member, answer) = survey.answers.first,
-      let report: NodeReport = answer.report
-    else { return 1 }
-    guard report.clusterProblems.isEmpty else { throw Failure(report.clusterProblems.joined(separator: "\n")) }
-    console.print("healthy")
-    for note in report.notes { console.log("Note: \(note)") }
-    try noteOnFinalization(askingOn: member.instance, in: context).map(console.log)
-    return 0
-  }
-
-  /// Returns whether none has a problem.
-  private func printBrokers(of survey: Survey, in context: Context) throws -> Bool {
-    var isHealthy: Bool = true
-    for node in context.cluster.nodes {
-      let condition: BrokerCondition = survey.condition(of: node.broker)
-      context.console.print(
-        "\(node.broker) \(node.host) \(condition.member?.id.description ?? "") \(condition.summary)"
-      )
-      let problems: [String] = condition.report?.problems ?? []
-      let advice: [String] = try BrokerAdvice(survey: survey, context: context).lines(for: node.broker, in: condition)
-      // All brokers may report the same problem.
-      for line in problems { context.console.printOnce("  \(line)") }
-      for line in advice { context.console.print("  \(line)") }
-      isHealthy = isHealthy && problems.isEmpty && advice.isEmpty
+    guard report.isHealthy else { return }
+    guard let first: NodeReport = survey.answers.first?.answer.report else {
+      throw Failure("no node has checked the cluster. Run this command again.")
     }
-    return isHealthy
+    guard first.clusterProblems.isEmpty else { throw Failure(first.clusterProblems.joined(separator: "\n")) }
+    context.console.print("healthy")
+    let finalization: String? = noteOnFinalization(given: survey.metadataVersions, in: context)
+    report.add(warnings: first.notes.map { "Note: \($0)" } + [finalization].compactMap(\.self), on: .errors)
   }
 
-  private func printOtherAdvice(on survey: Survey, in context: Context) throws {
-    let (console, advice): (Console, InstanceAdvice) = (
-      context.console, InstanceAdvice(survey: survey, context: context)
-    )
-    FullVolumeAdvice(reports: survey.reports, cluster: context.cluster, script: context.script).lines.forEach(
-      console.print
+  private func onUnfinishedCommands(in survey: Survey, in context: Context) -> [String] {
+    let consequence: String = context.cluster.launch.alarms.isEmpty ? "" : ", so there are no alarms"
+    let launch: String? =
+      !survey.answers.isEmpty && context.history.isOnlyPrepared
+      ? "Warning: the launch is not finished\(consequence). Run \(context.script) prepare again." : nil
+    let restore: String? = survey.inventory.unfinishedRestore.map {
+      "Warning: a restore is not finished, so consumers may skip records. Stop them, and run: \(context.script) restore \($0)"
+    }
+    return [launch, restore].compactMap(\.self)
+  }
+
+  private func addOtherAdvice(on survey: Survey, in context: Context, to report: StatusReport) throws {
+    let advice: InstanceAdvice = InstanceAdvice(survey: survey, context: context)
+    report.add(
+      warnings: FullVolumeAdvice(reports: survey.reports, cluster: context.cluster, script: context.script).lines,
+      on: .output
     )
     for fix in context.cluster.fixes {
       let brokers: [Int] = survey.reports.filter { $0.report.missingFixes.contains(fix.marker) }.map(\.broker)
       if brokers.isEmpty { continue }
-      console.log(
-        "Warning: broker \(brokers.joined(by: ", ")) lacks a fix, without which \(fix.risk). Run \(context.script) roll."
+      report.add(
+        warnings: [
+          "Warning: broker \(brokers.joined(by: ", ")) lacks a fix, without which \(fix.risk). Run \(context.script) roll."
+        ],
+        on: .errors
       )
     }
-    advice.onUnsuitableGroups.forEach(console.log)
-    (advice.onFormerInstances + (try advice.onUnclaimedInstances()) + advice.onUntaggedInstances).forEach(console.print)
-    advice.onClusterID.forEach(console.log)
-    try advice.onFailedLaunches().forEach(console.logOnce)
+    report.add(warnings: advice.onUnsuitableGroups, on: .errors)
+    report.add(
+      warnings: try advice.onFormerInstances + advice.onUnclaimedInstances() + advice.onUntaggedInstances,
+      on: .output
+    )
+    report.add(warnings: try advice.onClusterID + advice.onFailedLaunches().uniqued(by: \.self), on: .errors)
   }
 
   /// The user finalizes a KRaft upgrade on a node, so only Kafka knows whether that is done.
-  private func noteOnFinalization(askingOn instance: Instance, in context: Context) throws -> String? {
+  private func noteOnFinalization(given versions: [String], in context: Context) -> String? {
     let cluster: ClusterDescription = context.cluster
     if let stage: ClusterDescription.Stage = cluster.stage, !context.history.hasRecorded(.stage(stage.number, .done)) {
       return nil
@@ -105,12 +123,11 @@ struct StatusCommand: Command {
     }
     guard let command: String = cluster.finalization else { return nil }
     let advice: String = "To finalize it, which cannot be undone, run on one node: \(command)"
-    let versions: [Substring] = try context.nodes.call(.printMetadataVersions, on: instance).outputText.lastLine
-      .bytewise.split(separator: " ")
+
     guard versions.count == 2 else {
       return cluster.isUpgradingRelease ? "Note: could not check whether the upgrade is finalized. \(advice)" : nil
     }
-    let (supported, finalized): (Substring, Substring) = (versions[0], versions[1])
+    let (supported, finalized): (String, String) = (versions[0], versions[1])
     guard finalized != supported, "\(command) ".bytewise.contains(" \(supported) ") else { return nil }
     return "Note: the upgrade from Kafka \(finalized) is not finalized. \(advice)"
   }

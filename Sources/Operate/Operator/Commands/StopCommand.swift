@@ -30,7 +30,7 @@ struct StopCommand: ChangingCommand {
       on: ids,
       "Stop Kafka, then these instances, and tag them \(Instance.stoppedTag.key): \(ids.joined(by: " "))."
     )
-    draft.plan.add(
+    draft.plan.note(
       "Records and backups keep expiring while the cluster is stopped. Kafka deletes expired records when it starts again."
     )
     draft.plan.ask("Kafka will be unavailable until you run \(context.script) start. Stop \(cluster.name)?")
@@ -64,7 +64,10 @@ struct StopCommand: ChangingCommand {
   /// Stops them at the same time, because in combined mode a controlled shutdown needs the other controllers.
   private func stopBrokers(on members: [Member], in context: Context) throws {
     try context.nodes.prepare(members.map(\.instance))
-    let results: [ProcessResult] = try members.concurrentMap { try context.nodes.call(.stopBroker, on: $0.instance) }
+    let results: [ProcessResult] = try members.concurrentMap { member in
+      member.broker.map { context.console.progress.show("stopping", of: $0) }
+      return try context.nodes.call(.stopBroker, on: member.instance)
+    }
     results.flatMap(\.errorText.lines).forEach(context.console.log)
     if results.allSatisfy(\.isSuccess) { return }
     context.console.log(

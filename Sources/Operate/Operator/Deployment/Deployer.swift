@@ -29,6 +29,15 @@ final class Deployer {
     draft.cleanUp = provisioner.cleanUp
   }
 
+  /// The parts of `plan` that can read at the same time.
+  var readings: [Reading] {
+    provisioner.readings + [
+      // In a growth, that would also fetch the CA from a node.
+      { if $0.cluster.stage?.addsBrokers != true { try AuthorityChanges(forInstancesIn: $0)?.planEncryption(in: $0) } },
+      { if $0.inventory.hasVolumesOrInstances { _ = try $0.nextVersion(of: $0.cluster.nodes[0]) } },
+    ]
+  }
+
   /// Only the first plan has the CA, because the instances that are launched afterwards are waiting for it.
   func planAuthority(in draft: Draft) throws {
     if hasPlannedAuthority { return }
@@ -52,7 +61,8 @@ final class Deployer {
     )
     if !outdated.isEmpty {
       draft.plan.add(
-        "Warning: \(Set(outdated).sorted().joined(by: ";")). Update it yourself, or a replacement would not get the rendered files."
+        "Warning: \(Set(outdated).sorted().joined(by: ";")). Update it yourself, or a replacement would not get the rendered files.",
+        as: .manualChange
       )
     }
     planned = (Inputs(held: request.held, volumes: draft.inventory.dataVolumeIDs), deploy)
@@ -155,7 +165,7 @@ extension Draft {
   func warnOfVolumesOfRemovedBrokers() {
     let left: String = inventory.dataVolumes.filter { cluster.node($0.broker) == nil }.map(\.volume.id).joined(by: " ")
     guard cluster.dataVolume.givesIdentity, !left.isEmpty else { return }
-    plan.add(
+    plan.note(
       "Warning: a new instance could claim \(left) instead of its own volume, and then not start. The profile no longer has their brokers. "
         + "Once those hold no partitions, run: aws ec2 delete-tags --region \(context.region) --tags Key=\(Tag.brokerKey) --resources \(left)"
     )
@@ -164,9 +174,9 @@ extension Draft {
 
 extension Execution {
   /// Nodes from earlier versions of this program don't grow the file system of an enlarged volume on their own.
-  func growFileSystems() throws {
-    _ = try inventory.running.concurrentMap(limit: 8) { [context] in
-      try context.run("sudo kafka-node mount", on: $0, seconds: 120)
-    }
+  ///
+  /// The `new` brokers have just got their instances.
+  func growFileSystems(except new: [Int]) throws {
+    try context.call(.mount, on: inventory.runningBrokers.filter { $0.broker.map(new.contains) == false })
   }
 }

@@ -17,6 +17,7 @@ struct DeploymentWatch: Applying {
     let interval: Double = Double(context.effects.timeLimit(atMost: Self.secondsBetweenRounds))
     var (missingCA, lastRound): (AuthorityChanges?, Double) = (authority, context.effects.clock.now)
     while !job.finishes(withinSeconds: 3) {
+      context.effects.answers.forget()
       try attempt {
         guard try missingCA?.canCreate() == true else { return }
         try missingCA?.provide(in: execution)

@@ -15,6 +15,9 @@ protocol Provisioner: AnyObject {
   /// Nil if the deployment has Auto Scaling groups, which launch the instances.
   var launcher: InstanceLauncher? { get }
 
+  /// The parts of `load` and `plan` that can read at the same time.
+  var readings: [Reading] { get }
+
   /// Looks up what is deployed. If that belongs to another cluster, this or the planning of a change throws.
   func load(in draft: Draft) throws
   /// Looks up the security group that new instances get, and throws if another one has its name.
@@ -39,6 +42,7 @@ protocol Provisioner: AnyObject {
 extension Provisioner {
   var deployedTemplate: String? { nil }
   var launcher: InstanceLauncher? { nil }
+  var readings: [Reading] { [] }
   func findNetwork(in draft: Draft) {}
   func planRelease(ofVolumesOf brokers: [Int], in draft: Draft) -> Work { { _ in } }
   func verifyRemoval(in execution: Execution) {}
@@ -110,7 +114,7 @@ extension Draft {
 
   /// For a deployment that can't hold these brokers back.
   func planUnorderedStart(of held: [Int]) {
-    plan.add(
+    plan.note(
       "Broker \(held.joined(by: ", ")) gets a blank volume and should start last, but this deployment starts all brokers at once. If the "
         + "empty broker becomes a partition's leader, the other replicas may lose their records."
     )

@@ -19,16 +19,14 @@ extension Context {
   func groups(in inventory: Inventory) throws -> [String] {
     let idle: [String] =
       cluster.launch.createsGroups ? inventory.brokersWithoutInstance.compactMap { cluster.node($0)?.group } : []
-    let existing: [String] = try Set(idle).filter { try aws.autoScalingGroup(named: $0)?.clusterName == cluster.name }
+    let existing: [String] = try Set(idle).filter { try autoScalingGroup(named: $0)?.clusterName == cluster.name }
       .sorted()
     return Set(inventory.groups + existing).sorted()
   }
 
   /// The groups of the instances that would not replace a failed one.
   func suspendedGroups(in inventory: Inventory) throws -> [String] {
-    try inventory.groups.concurrentMap { [aws] in
-      try aws.autoScalingGroup(named: $0)?.replacesInstances == false ? $0 : nil
-    }.compactMap(\.self)
+    try inventory.groups.filter { try autoScalingGroup(named: $0)?.replacesInstances == false }
   }
 
   /// The broker's one instance, in any state.

@@ -176,6 +176,11 @@ struct Inventory: Sendable {
 
   func hasAddress(_ address: String) -> Bool { members.contains { $0.instance.privateAddress == address } }
 
+  /// The backup whose restore has given a broker its volume, but has not reported success.
+  var unfinishedRestore: String? {
+    restoreVolumes.first { $0.tag.role == .new && dataVolumeIDs.contains($0.volume.id) }?.tag.time
+  }
+
   /// The backup whose restore was interrupted after it had set the data volumes aside.
   var pendingRestore: String? {
     let restored: [(tag: RestoreTag, volume: EBSVolume)] = restoreVolumes.filter { $0.tag.role == .new }

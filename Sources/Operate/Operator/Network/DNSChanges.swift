@@ -25,6 +25,7 @@ struct DNSChanges: Situated {
       draft.plan.allow(
         .overwrite,
         on: hosts,
+        as: .note,
         "Print the DNS records for \(hosts.joined(separator: " ")), or ask to create a private hosted zone for them."
       )
       return
@@ -55,9 +56,11 @@ struct DNSChanges: Situated {
     zone = try zone ?? network.zoneID() ?? createZoneIfWanted(in: execution)
     if let zone {
       let claims: HostNameClaims = try HostNameClaims(in: zone, of: execution.situation)
-      for (host, address) in wanted where try claims.addresses(of: host) != [address] {
-        try context.aws.overwriteRecord(of: host, in: zone, with: address, under: execution.plan)
+      // A broker can have two instances for a moment, and a request can change a name only once.
+      let outdated: [(host: String, address: String)] = try wanted.reversed().uniqued(by: \.host).reversed().filter {
+        try claims.addresses(of: $0.host) != [$0.address]
       }
+      if !outdated.isEmpty { try context.aws.overwrite(outdated, in: zone, under: execution.plan) }
     } else {
       context.console.log("Create these DNS records. Brokers and clients need them:")
       for (host, address) in wanted { context.console.log("  \(host) A \(address)") }

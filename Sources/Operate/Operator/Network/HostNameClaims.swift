@@ -46,7 +46,7 @@ struct HostNameClaims: Situated {
       draft.plan.ask("Were the host names reserved for this cluster?", answeredBy: nil)
       draft.remember([draft.records.fact(.placeholder, host, inZone: zone)])
     } else if try !addresses.isEmpty && !(addresses.count == 1 && isOwn(address: addresses[0])) {
-      draft.plan.add(
+      draft.plan.note(
         "\(node.host) does not point to this cluster. Clients that use that name for \(addresses.joined(by: " ")) will connect to broker \(node.broker) instead."
       )
       draft.plan.ask("Overwrite the DNS record \(node.host)?")

@@ -10,11 +10,11 @@ struct ZoneConsequences: Planning {
   func plan(for domain: String) throws {
     let vpc: VPC = try network.details(of: network.dnsVPC())
     if let owner: String = vpc.ownerID, owner != context.account {
-      draft.plan.add("Warning: \(vpc.vpcID) belongs to account \(owner). \(ClusterNetwork.sharedVPCAdvice)")
+      draft.plan.note("Warning: \(vpc.vpcID) belongs to account \(owner). \(ClusterNetwork.sharedVPCAdvice)")
     }
     let hidden: [String] = try names(hiddenBy: domain)
     if hidden.isEmpty { return }
-    draft.plan.add(
+    draft.plan.note(
       "The hosted zone \(domain) will HIDE \(hidden.count) existing DNS name(s) from all of \(vpc.vpcID), such as "
         + "\(hidden.prefix(10).joined(by: " ")). To keep them, change nodes.host, or set route53.zone_id to their zone."
     )

@@ -15,6 +15,7 @@ struct AgentTransport: Sendable {
   private static let defaultSeconds: Int = 3_600
   /// The least `executionTimeout` that leaves the agent time to start a script.
   private static let minSeconds: Int = 30
+  private static let secondsToDeliver: Int = 10
 
   /// Runs on the node, with a command, a certificate and `pieceLength` as its arguments.
   ///
@@ -46,16 +47,30 @@ struct AgentTransport: Sendable {
     (self.aws, self.effects, self.scratch, self.script) = (aws, effects, scratch, script)
   }
 
-  func run(_ command: String, on instance: ID<Instance>, seconds: Int?) throws -> ProcessResult {
-    let send: (String) throws -> String = { try output(of: $0, on: instance, seconds: seconds ?? Self.defaultSeconds) }
+  /// Starts a command with one request, and returns a result for each instance.
+  ///
+  /// - Throws: `AWSError`, only if that request fails.
+  func run(_ command: String, on instances: [ID<Instance>], seconds: Int?) throws -> [ProcessResult] {
+    let seconds: Int = seconds ?? Self.defaultSeconds
     let arguments: [String] = [
       Self.wrapper, "cluster.sh", command, try certificate.value(createKeyPair), "\(Self.pieceLength)",
     ]
-    do {
-      let reply: String = try send("bash -c \(arguments.map(\.quotedForNode).joined(separator: " "))")
-      return try decrypted(try fetched(reply, by: send))
-    } catch let error as NoAnswer {
-      return .unreachable(error.reason)
+    let script: String = "bash -c \(arguments.map(\.quotedForNode).joined(separator: " "))"
+    let id: ID<CommandInvocation> = try send(script, to: instances, seconds: seconds)
+    return try instances.concurrentMap { instance in
+      func sendAlone(_ script: String) throws -> String {
+        try output(of: send(script, to: [instance], seconds: seconds), on: instance, seconds: seconds, isShared: false)
+          ?? ""
+      }
+      do {
+        let reply: String =
+          try output(of: id, on: instance, seconds: seconds, isShared: instances.count > 1) ?? sendAlone(script)
+        return try decrypted(fetched(reply, by: sendAlone))
+      } catch let error as NoAnswer {
+        return .unreachable(error.reason)
+      } catch let error as AWSError {
+        return .refused(error.message)
+      }
     }
   }
 
@@ -65,19 +80,29 @@ struct AgentTransport: Sendable {
     return String(decoding: try effects.output(of: "openssl", ["req"] + options), as: UTF8.self)
   }
 
-  private func output(of script: String, on instance: ID<Instance>, seconds: Int) throws -> String {
-    let deadline: Double = effects.clock.now + Double(seconds)
-    let id: ID<CommandInvocation> = try aws.sendScript(
-      script + "\n",
-      to: instance,
-      seconds: max(seconds, Self.minSeconds)
-    )
+  private func send(_ script: String, to instances: [ID<Instance>], seconds: Int) throws -> ID<CommandInvocation> {
+    try aws.sendScript(script + "\n", to: instances, seconds: max(seconds, Self.minSeconds))
+  }
+
+  /// Nil if a shared command doesn't reach the instance.
+  ///
+  /// Systems Manager delivers it to one instance first, so a dead one can hold up the others (its user guide, "Using concurrency controls").
+  private func output(of id: ID<CommandInvocation>, on instance: ID<Instance>, seconds: Int, isShared: Bool) throws
+    -> String?
+  {
+    let start: Double = effects.clock.now
     while true {
-      if let invocation: CommandInvocation = try aws.invocation(id, on: instance), invocation.isFinished {
-        guard invocation.isSuccess else { throw NoAnswer(reason: "the command did not finish: \(invocation.status)") }
-        return invocation.standardOutputContent?.lines.first ?? ""
+      let invocation: CommandInvocation? = try aws.invocation(id, on: instance)
+      if let invocation, invocation.isFinished {
+        if invocation.isSuccess { return invocation.standardOutputContent?.lines.first ?? "" }
+        if isShared { return nil }
+        throw NoAnswer(reason: "the command did not finish: \(invocation.status)")
       }
-      guard effects.clock.now < deadline else { throw NoAnswer(reason: "no answer within \(seconds) seconds") }
+      let elapsed: Double = effects.clock.now - start
+      if isShared && invocation?.isRunning != true && elapsed >= Double(min(seconds, Self.secondsToDeliver)) {
+        return nil
+      }
+      guard elapsed < Double(seconds) else { throw NoAnswer(reason: "no answer within \(seconds) seconds") }
       try effects.clock.sleep(seconds: 2)
     }
   }

@@ -2,6 +2,8 @@ import AWS
 import Operations
 import Platform
 
+typealias NodeBatch = (instance: Instance, functions: [NodeFunction])
+
 /// The one way to reach a node.
 ///
 /// A node may be compromised, so nothing that it returns is run, or used as a path on this machine. If a node can't be reached, the
@@ -13,6 +15,10 @@ protocol NodeAccess: Sendable {
   /// Runs one of the node functions as root.
   func call(_ function: NodeFunction, on instance: Instance) throws -> ProcessResult
 
+  /// Runs the functions of all these nodes with as few requests as it can, and returns a result for each function of each node.
+  ///
+  /// The nodes work at the same time. On each, a function runs even if the one before it has failed, and all share the longest time limit.
+  func call(_ batches: [NodeBatch]) throws -> [[ProcessResult]]
   /// Runs a shell command, for at most `seconds` if they are given.
   ///
   /// With `isLive`, its output may go straight to the terminal, instead of into the result.

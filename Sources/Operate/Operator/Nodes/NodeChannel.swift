@@ -6,6 +6,8 @@ import Text
 
 /// Reaches a node through Systems Manager if its agent is online, and otherwise through SSH.
 final class NodeChannel: NodeAccess {
+  private typealias Call = (instance: Instance, text: String, seconds: Int)
+
   private let cluster: ClusterDescription
   private let aws: AWSClient
   private let effects: Effects
@@ -35,9 +37,56 @@ final class NodeChannel: NodeAccess {
   func prepare(_ instances: [Instance]) throws { if !instances.isEmpty { _ = try areOnline(instances) } }
 
   func call(_ function: NodeFunction, on instance: Instance) throws -> ProcessResult {
-    let seconds: Int = function.yieldsToPatience ? effects.timeLimit(atMost: function.seconds) : function.seconds
+    try effects.answers.result(of: function, on: instance.id)
+      ?? send(text(of: function), to: instance, seconds: timeLimit(of: function))
+  }
+
+  func call(_ batches: [NodeBatch]) throws -> [[ProcessResult]] {
+    try prepare(batches.map(\.instance))
+    let calls: [Call] = try batches.map { instance, functions in
+      (
+        instance, try functions.map { "print_result \(try text(of: $0))" }.joined(separator: "; "),
+        functions.map(timeLimit).max() ?? 0
+      )
+    }
+    let replies: [ProcessResult] =
+      try sendTogether(calls) ?? calls.concurrentMap { try self.send($0.text, to: $0.instance, seconds: $0.seconds) }
+    return zip(batches, replies).map { batch, reply in
+      let results: [ProcessResult] = reply.outputText.lines.compactMap(ProcessResult.init(printed:))
+      if reply.isSuccess && results.count == batch.functions.count { return results }
+      return batch.functions.map { _ in reply.isSuccess ? .unreachable("the node's reply is incomplete") : reply }
+    }
+  }
+
+  /// Nil if they don't fit into one request of Systems Manager, or if that fails, as it does for one instance that is gone.
+  private func sendTogether(_ calls: [Call]) throws -> [ProcessResult]? {
+    let ids: [ID<Instance>] = calls.map(\.instance.id)
+    // The agent sets this variable (prepareEnvironment in agent/executers/executers.go of github.com/aws/amazon-ssm-agent).
+    let choice: String =
+      "case $AWS_SSM_INSTANCE_ID in \(calls.map { "\($0.instance.id)) call=\($0.text.quotedForNode) ;; " }.joined())*) exit 255 ;; esac"
+    guard (2...AWSClient.maxTargets).contains(calls.count), choice.utf8.count <= AgentTransport.pieceLength,
+      online.withLock({ $0.isSuperset(of: ids) })
+    else { return nil }
+    let command: String = "\(choice); \(try commandPrefix())\"$call\""
+    return try Lookup { try agent.run(command, on: ids, seconds: calls.map(\.seconds).max()) }.value
+  }
+
+  /// A command that defines the node functions as root, and then runs what is appended to its last word.
+  private func commandPrefix() throws -> String {
+    "sudo bash -c \"$(echo \(try encodedFunctions.value { try encoded(cluster.nodeScript) }) | base64 --decode | gzip -d)\n\""
+  }
+
+  private func timeLimit(of function: NodeFunction) -> Int {
+    function.yieldsToPatience ? effects.timeLimit(atMost: function.seconds) : function.seconds
+  }
+
+  private func text(of function: NodeFunction) throws -> String {
     let words: [String] = try (function.input.map { ["with_input", try encoded($0)] } ?? []) + function.words
-    var call: String = words.map { $0.isEmpty ? "''" : $0.shellQuotedIfNeeded }.joined(separator: " ")
+    return words.map { $0.isEmpty ? "''" : $0.shellQuotedIfNeeded }.joined(separator: " ")
+  }
+
+  private func send(_ text: String, to instance: Instance, seconds: Int) throws -> ProcessResult {
+    var call: String = text
     if call.utf8.count > AgentTransport.pieceLength {
       let (file, text): (String, String) = (
         "/run/kafka-node.call.\(UInt32.random(in: 0 ... .max))", base64(Array(call.utf8))
@@ -55,9 +104,7 @@ final class NodeChannel: NodeAccess {
       call = #"call=$(base64 --decode \#(file)) && rm \#(file) && eval "$call""#
     }
     // A short call isn't encoded, so that the history of Systems Manager shows it.
-    let functions: String = try encodedFunctions.value { try encoded(cluster.nodeScript) }
-    let command: String = "sudo bash -c \"$(echo \(functions) | base64 --decode | gzip -d)\n\"\(call.quotedForNode)"
-    return try run(command, on: instance, seconds: seconds, isLive: false)
+    return try run(commandPrefix() + call.quotedForNode, on: instance, seconds: seconds, isLive: false)
   }
 
   private func encoded(_ text: String) throws -> String {
@@ -67,7 +114,7 @@ final class NodeChannel: NodeAccess {
   func run(_ command: String, on instance: Instance, seconds: Int?, isLive: Bool) throws -> ProcessResult {
     do {
       return try routesThroughAgent(to: instance)
-        ? try agent.run(command, on: instance.id, seconds: seconds)
+        ? try agent.run(command, on: [instance.id], seconds: seconds)[0]
         : try ssh.run(command, on: instance, seconds: seconds, isLive: isLive)
     } catch let error as AWSError {
       return .refused(error.message)
@@ -104,6 +151,16 @@ final class NodeChannel: NodeAccess {
     let answer: Lookup<Bool> = try Lookup { try aws.areAgentsOnline(on: ids) }
     if case .known(true) = answer { online.withLock { $0.formUnion(ids) } }
     return answer
+  }
+}
+
+extension ProcessResult {
+  /// Reads a line of the node function `print_result`.
+  fileprivate init?(printed line: String) {
+    let fields: [Substring] = line.bytewise.split(separator: ":", omittingEmptySubsequences: false)
+    let streams: [[UInt8]] = fields.dropFirst().compactMap { $0.isEmpty ? [] : decodedBase64(Array($0.utf8)) }
+    guard let status: UInt8 = UInt8(fields[0]), fields.count == 3, streams.count == 2 else { return nil }
+    self.init(status: Int32(status), output: streams[0], errors: streams[1])
   }
 }
 

@@ -8,6 +8,9 @@ extension NodeFunction {
   /// Prints 0 for a broker that is down, 2 for the quorum's leader, and otherwise 1.
   static func printRank(of broker: Int) -> Self { Self(words: ["roll_rank", "\(broker)"]) }
 
+  /// Repeats the boot step that mounts the data volume, and grows its file system.
+  static let mount: Self = Self(words: ["kafka-node", "mount"])
+
   /// `platform` may be empty.
   static func pull(_ image: String, platform: String, for broker: Int) -> Self {
     Self(words: ["pull_missing_image", "\(broker)", image, platform], seconds: 1_200, yieldsToPatience: false)
@@ -20,8 +23,8 @@ extension NodeFunction {
   /// Installs the received files, and applies them with a function.
   ///
   /// If that fails, it restores the old files.
-  static func installFiles(applyingWith function: Self) -> Self {
-    Self(words: ["install_files"] + function.words, seconds: 3_600, yieldsToPatience: false)
+  static func installFiles(named names: [String], applyingWith function: Self) -> Self {
+    Self(words: ["install_files", names.joined(by: " ")] + function.words, seconds: 3_600, yieldsToPatience: false)
   }
 
   /// Waits so many seconds for the broker to register.
@@ -88,4 +91,24 @@ extension NodeFunction {
   static let acceptCopy: Self = Self(words: ["accept_copy"], seconds: 30)
   /// Prints the topics that have partitions on the data volume, but that the cluster doesn't list.
   static let listLostTopics: Self = Self(words: ["list_lost_topics"])
+
+  /// Prints the rows of `RestoredTransactions.Transaction`.
+  static let listHangingTransactions: Self = Self(words: ["list_hanging_transactions"], seconds: 1_800)
+
+  static func abort(_ transaction: RestoredTransactions.Transaction) -> Self {
+    Self(words: ["abort_transaction", transaction.topic, "\(transaction.partition)", "\(transaction.startOffset)"])
+  }
+
+  /// Runs the tool of a kind of group.
+  static func askGroups(_ kind: GroupOffset.Group.Kind, _ options: [String]) -> Self {
+    Self(words: ["ask_groups", kind.rawValue] + options)
+  }
+
+  static func reset(_ group: GroupOffset.Group, to offsets: [GroupOffset]) -> Self {
+    let rows: [String] = offsets.map { "\($0.partition.topic),\($0.partition.number),\($0.offset)\n" }
+    return Self(words: ["reset_offsets", group.kind.rawValue, group.name], input: rows.joined())
+  }
+
+  /// Prints the name of each topic.
+  static let printTopicNames: Self = Self(words: ["topics", "--list"])
 }

@@ -1,3 +1,4 @@
+import Platform
 import AWS
 import Catalog
 import Operations
@@ -14,6 +15,15 @@ struct AccountEvidence: Evidence {
   private var hosts: [String] { cluster.nodes.map(\.host) }
 
   var chosenVPC: ID<VPC>? { network.chosenVPC }
+
+  /// Makes the reads that classify a new cluster at the same time, so that `RecentAnswers` has their answers.
+  func readAhead() throws {
+    guard records.history.isEmpty, inventory.volumeIDs.isEmpty, inventory.members.isEmpty else { return }
+    let readings: [@Sendable () throws -> Void] = [
+      { _ = try hasSecurityGroup() }, { _ = try snapshots() }, { _ = try hasAutoScalingGroup() },
+    ]
+    _ = try readings.concurrentMap { try Lookup($0) }
+  }
 
   func hasLaunchedInstance() throws -> Bool {
     guard let created: Timestamp = inventory.oldestDataVolumeTime else { return false }

@@ -48,15 +48,18 @@ struct AlarmStackChanges {
       return
     }
     if !stack.wasCompleted {
+      draft.plan.add("Wait until the stack \(name) is created. Its status is \(stack.status).")
       action = .wait
     } else if !stack.isIdle {
       draft.plan.add(
-        "Leave the stack \(name) as it is, because its status is \(stack.status). Its alarms may be out of date."
+        "Leave the stack \(name) as it is, because its status is \(stack.status). Its alarms may be out of date.",
+        as: .manualChange
       )
     } else if try context.aws.template(ofStack: name)?.templateHash != template.templateHash {
       draft.plan.allow(
         .overwrite,
         on: [name],
+        as: needsBucket ? .manualChange : .change,
         "Deploy \(AlarmStack.path) to the stack \(name), because the alarms have changed."
       )
       action = .update
@@ -69,13 +72,14 @@ struct AlarmStackChanges {
       try ignoring("AccessDenied", in: { try context.aws.hasAlarm(named: alarm) }) == true
     {
       guard cluster.resources.hasBackupAlarm else { return }
-      return draft.plan.add(
+      return draft.plan.note(
         "The alarms are not in the stack \(name). In yours, set \(AlarmStack.policyParameter) to the backup policy's ID, or there is no backup alarm."
       )
     }
     if needsBucket {
       return draft.plan.add(
-        "Create no alarms, because their template needs an S3 bucket. Once the brokers are up, run: \(command)"
+        "Create no alarms, because their template needs an S3 bucket. Once the brokers are up, run: \(command)",
+        as: .manualChange
       )
     }
     // If the alarms were added to the profile later, older instances send no metrics, which would fire them.
@@ -84,12 +88,13 @@ struct AlarmStackChanges {
         try draft.difference(of: member, as: node) != nil
       else { continue }
       return draft.plan.add(
-        "Create no alarms yet, because broker \(node.broker) runs older files. \(context.script) roll updates it, and creates them."
+        "Create no alarms yet, because broker \(node.broker) runs older files. \(context.script) roll updates it, and creates them.",
+        as: .manualChange
       )
     }
     draft.plan.allow(.overwrite, on: [name], "Create the stack \(name), with the alarms of \(AlarmStack.path).")
     if context.options.contains(.noWait) {
-      draft.plan.add("With --no-wait, the alarms can fire until the brokers are up.")
+      draft.plan.note("With --no-wait, the alarms can fire until the brokers are up.")
     }
     action = .create
   }

@@ -53,7 +53,7 @@ struct BackupPolicyChanges {
         from: ["State": .string(policy.state.rawValue), "Days": days.map(YAMLNode.integer) ?? .null],
         to: ["State": .string(LifecyclePolicy.State.enabled.rawValue), "Days": .integer(backups.days)]
       )
-      if !changes.isEmpty || resources.permissionsBoundary != nil {
+      if try !changes.isEmpty || isOutdated(policy.policyID, for: backups) {
         draft.plan.allow(
           .overwrite,
           on: [policy.policyID],
@@ -71,12 +71,28 @@ struct BackupPolicyChanges {
       let role: ClusterRole = try ClusterRole(named: resources.backupRole, in: context)
       (ownRole, createsOwnRole) = (role, try !role.existsAsOwn())
       if createsOwnRole { draft.plan.add("Create the IAM role \(role.name) for the backup policy.") }
-      draft.plan.add("Attach to the IAM role \(role.name): \(backups.rolePolicy)")
+      try role.planAttachment(of: [backups.rolePolicy], in: &draft.plan)
       role.planBoundary(in: &draft.plan)
     }
-    if resources.backupKeyPolicy != nil {
+    if let wanted: YAMLNode = resources.backupKeyPolicy.flatMap(YAMLNode.init(parsing:)),
+      try Lookup({
+        try aws.policy(named: keyPolicyName, ofRole: resources.backupRole)?.jsonBytes == wanted.jsonBytes
+      }).value != true
+    {
       draft.plan.add("Set the policy \(keyPolicyName) of the role \(resources.backupRole), for the volumes' KMS key.")
     }
+  }
+
+  /// Whether the policy lacks a part of the rendered schedule, or the cluster's own role.
+  ///
+  /// AWS adds settings of its own.
+  private func isOutdated(_ policy: ID<LifecyclePolicy>, for backups: ClusterDescription.Resources.Backups) throws
+    -> Bool
+  {
+    let settings: YAMLNode = try aws.settings(of: policy)
+    let hasRole: Bool = settings["ExecutionRoleArn"]?.text?.bytewise.hasSuffix("/\(resources.backupRole)") == true
+    return resources.permissionsBoundary != nil && !hasRole
+      || Differences(from: settings["PolicyDetails"], to: YAMLNode(parsing: backups.details) ?? .null).addsValues
   }
 
   /// Plans to delete the backup policy, and what only it needs.
@@ -90,7 +106,7 @@ struct BackupPolicyChanges {
     let lookup: Lookup<[LifecyclePolicy]> = try Lookup { try context.backupPolicies(of: context.cluster.name) }
     if case .unknown(let error) = lookup {
       context.console.log(error.message)
-      draft.plan.add("A backup policy may remain, because the policies could not be listed.")
+      draft.plan.note("A backup policy may remain, because the policies could not be listed.")
     }
     let policies: [ID<LifecyclePolicy>] = lookup.value?.map(\.policyID) ?? []
     for id in policies {

@@ -4,7 +4,7 @@ import Text
 import YAML
 
 /// An IAM role with one of the cluster's names, as it was found.
-struct ClusterRole {
+struct ClusterRole: Sendable {
   /// IAM is global, so a cluster in another region may use the same name.
   enum Owner: Equatable {
     case thisCluster
@@ -72,6 +72,13 @@ struct ClusterRole {
     plan.add("Set the permissions boundary of the IAM role \(name): \(existing?.boundary ?? "None") → \(boundary).")
   }
 
+  /// Plans to attach those of the managed policies that it lacks.
+  func planAttachment(of policies: [String], in plan: inout Plan) throws {
+    let attached: [String] = try existing == nil || policies.isEmpty ? [] : context.aws.managedPolicies(ofRole: name)
+    let missing: [String] = policies.filter { !attached.contains($0) }
+    if !missing.isEmpty { plan.add("Attach to the IAM role \(name): \(missing.joined(by: " "))") }
+  }
+
   /// Creates the role unless it exists, and sets its boundary.
   func create(trusting trust: String) throws {
     let boundary: String? = cluster.resources.permissionsBoundary
@@ -102,7 +109,7 @@ struct ClusterRole {
     }
     let users: [String] = try listed(context.aws.instanceProfiles).filter { $0 != name }
     guard users.isEmpty else {
-      plan.add("Keep the IAM role \(name), because the instance profile \(users.joined(by: " ")) uses it.")
+      plan.note("Keep the IAM role \(name), because the instance profile \(users.joined(by: " ")) uses it.")
       return nil
     }
     plan.allow(

@@ -37,6 +37,13 @@ struct DataVolumeTags {
         on: restored,
         "Remove the tag \(RestoreTag.key), which an interrupted restore left on \(restored.joined(by: " "))."
       )
+      if let time: String = draft.inventory.unfinishedRestore {
+        draft.plan.note(
+          "That restore may not have repaired the offsets and transactions, so consumers can SKIP records. To finish it instead, run: "
+            + "\(context.script) restore \(time)"
+        )
+        draft.allowReading(forSeconds: Draft.longReading)
+      }
     }
     let unselected: [ID<EBSVolume>] = volumesWithOtherBackupTag(in: draft.inventory)
     if !unselected.isEmpty && wanted.backupTag != nil {

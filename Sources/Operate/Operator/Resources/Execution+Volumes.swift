@@ -100,6 +100,9 @@ extension Execution {
     console.log(
       "Waiting for the snapshots \(ids.joined(by: " ")). Large volumes can take hours; you can interrupt this and run it again."
     )
+    let activity: String = console.progress.activity
+    console.progress.show(activity: "Waiting for the snapshots")
+    defer { console.progress.show(activity: activity) }
     var misses: Int = 0
     while true {
       let listed: [Snapshot] = try context.snapshots().filter { ids.contains($0.snapshotID) }

@@ -42,7 +42,7 @@ struct HostedZoneChanges: Situated {
       domainToCreate = domain
       namesToReserve = missingHosts(among: []) + (wildcard.map { [$0] } ?? [])
     } else {
-      draft.plan.add(
+      draft.plan.note(
         "Create no private hosted zone, which could hide other DNS records. Your own DNS must resolve the host names to the instances."
       )
     }
@@ -117,9 +117,8 @@ struct HostedZoneChanges: Situated {
         throw error
       }
     }
-    for name in namesToReserve {
-      try execution.remember([execution.records.fact(.placeholder, name, inZone: id)])
-      try context.aws.createRecord(of: name, in: id, with: DNSRecord.placeholder, under: execution.plan)
-    }
+    if namesToReserve.isEmpty { return }
+    try execution.remember(namesToReserve.map { execution.records.fact(.placeholder, $0, inZone: id) })
+    try context.aws.createRecords(of: namesToReserve, in: id, with: DNSRecord.placeholder, under: execution.plan)
   }
 }

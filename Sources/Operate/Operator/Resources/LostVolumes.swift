@@ -73,7 +73,7 @@ struct LostVolumes {
       "Give broker \(brokers) a blank volume. Partitions whose last in-sync replica was on the lost volume get an unclean election."
     )
     if draft.cluster.keepsUncleanElections {
-      draft.plan.add(
+      draft.plan.note(
         context.command == .prepare
           ? "Kafka 2.3 then keeps unclean elections on, so run \(context.script) roll afterwards, which restarts the other brokers."
           : "Kafka 2.3 then keeps unclean elections on, so restart the other brokers, one at a time. --no-wait leaves that to roll."
@@ -99,14 +99,14 @@ struct LostVolumes {
     }
     draft.plan.add("Give broker \(brokers) a blank volume, and start an empty cluster.")
     let listed: [Snapshot]? = try context.unlessDenied(checking: "snapshots", context.snapshots)
-    if listed == nil { draft.plan.add("Snapshots may have its data, but AWS denied listing them.") }
+    if listed == nil { draft.plan.note("Snapshots may have its data, but AWS denied listing them.") }
     let snapshots: [Snapshot] = listed ?? []
     let newest: String = snapshots.sorted {
       ($0.startTime, $0.taggedBroker ?? 0) > ($1.startTime, $1.taggedBroker ?? 0)
     }
     .uniqued(by: \.taggedBroker).map(\.snapshotID).joined(by: " ")
     if !newest.isEmpty {
-      draft.plan.add("The snapshots \(newest) may have its data. To use them instead, run \(context.script) restore.")
+      draft.plan.note("The snapshots \(newest) may have its data. To use them instead, run \(context.script) restore.")
     }
     draft.plan.ask(
       "\(newest.isEmpty ? "" : "The snapshots \(newest) stay unused. ")Start an empty cluster?",

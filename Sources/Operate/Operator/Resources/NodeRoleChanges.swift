@@ -1,3 +1,4 @@
+import Platform
 import AWS
 import Operations
 import Text
@@ -8,6 +9,9 @@ struct NodeRoleChanges {
   private let context: Context
   /// Each with the path of its policy.
   private var roles: [(role: ClusterRole, policy: String)] = []
+  /// The names of the roles that need no change.
+  private var current: [String] = []
+  private let plannedZone: ID<HostedZone>?
   private var waitsForEC2: Bool
   /// Whether the role that only lets the user log in exists, or is planned.
   private(set) var hasSessionRole: Bool = false
@@ -16,22 +20,24 @@ struct NodeRoleChanges {
 
   /// `zone` is the hosted zone that the policies name, if it exists.
   init(planningIn draft: Draft, zone: ID<HostedZone>?) throws {
-    (context, waitsForEC2) = (draft.context, draft.inventory.members.isEmpty)
-    roles = try Self.roles(in: context).map { (try ClusterRole(named: $0.name, in: draft.context), $0.policy) }
+    (context, waitsForEC2, plannedZone) = (draft.context, draft.inventory.members.isEmpty, zone)
+    roles = try Self.roles(in: context).concurrentMap { [context] in
+      (try ClusterRole(named: $0.name, in: context), $0.policy)
+    }
     if let name: String = resources.sessionRole, [.prepare, .launch].contains(context.command) {
       try planSessionRole(named: name, in: draft)
     }
     for (role, path) in roles {
-      if try role.existsAsOwn() {
+      let (exists, before): (Bool, [String]) = (try role.existsAsOwn(), draft.plan.sentences)
+      if exists {
         try planUpdate(of: role, to: path, zone: zone, in: draft)
       } else {
         draft.plan.add("Create the IAM role and instance profile \(role.name), with the policy \(path).")
         waitsForEC2 = true
       }
       role.planBoundary(in: &draft.plan)
-      if !resources.managedPolicies.isEmpty {
-        draft.plan.add("Attach to the IAM role \(role.name): \(resources.managedPolicies.joined(by: " "))")
-      }
+      try role.planAttachment(of: resources.managedPolicies, in: &draft.plan)
+      if draft.plan.sentences == before { current.append(role.name) }
     }
   }
 
@@ -54,7 +60,7 @@ struct NodeRoleChanges {
     guard context.command == .prepare else {
       hasSessionRole = exists
       if exists { return }
-      return draft.plan.add(
+      return draft.plan.note(
         "The nodes get no IAM role, so this machine must reach them over SSH. To use Systems Manager instead, first run \(context.script) prepare."
       )
     }
@@ -79,11 +85,10 @@ struct NodeRoleChanges {
     guard let wanted: YAMLNode = YAMLNode(parsing: try policy(at: path, zone: zone)) else {
       throw context.files.damage(at: path)
     }
-    let changes: Differences = Differences(
-      from: try context.aws.policy(named: ClusterRole.bootPolicy, ofRole: role.name),
-      to: wanted
-    )
-    if try !changes.isEmpty || !hasInstanceProfile(role.name) {
+    let deployed: YAMLNode? = try context.aws.policy(named: ClusterRole.bootPolicy, ofRole: role.name)
+    let changes: Differences = Differences(from: deployed, to: wanted)
+    // `changes` doesn't show an action that has moved to another statement.
+    if try deployed?.jsonBytes != wanted.jsonBytes || !hasInstanceProfile(role.name) {
       draft.plan.add("Set the policy of the IAM role and instance profile \(role.name) to \(path)\(changes).")
     }
     if resources.managedPolicies.isEmpty { return }
@@ -103,6 +108,8 @@ struct NodeRoleChanges {
   func apply(in execution: Execution, zone: ID<HostedZone>?) throws {
     for (role, path) in roles {
       if role.name != resources.sessionRole { try execution.remember([execution.records.fact(.role, role.name)]) }
+      // The policy names the hosted zone, which the plan may have created.
+      if current.contains(role.name) && zone == plannedZone { continue }
       try role.create(trusting: context.files.text(at: RenderedFiles.trustPolicy))
       try context.aws.putPolicy(policy(at: path, zone: zone), named: ClusterRole.bootPolicy, ofRole: role.name)
       for arn in resources.managedPolicies { try context.aws.attachPolicy(arn, toRole: role.name) }

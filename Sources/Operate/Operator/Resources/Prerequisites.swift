@@ -4,6 +4,7 @@ import Operations
 /// All that a launch template and its user-data refer to, apart from the data volumes.
 struct Prerequisites {
   let roles: NodeRoleChanges
+  /// Nil unless it must be uploaded.
   private let bundle: Bundle?
   private let authority: AuthorityChanges?
   private var bundleParts: [String] = []
@@ -20,7 +21,7 @@ struct Prerequisites {
     self.authority = authority
     zone = try HostedZoneChanges(planningIn: draft, reservesNames: reservesNames, beside: untagged)
     roles = try NodeRoleChanges(planningIn: draft, zone: zone.id)
-    bundle = Bundle(in: draft.context)
+    bundle = try Bundle(in: draft.context).flatMap { try $0.isStored() ? nil : $0 }
     try bundle?.addUpload(to: &draft.plan)
     self.securityGroup = securityGroup
     // Only `launch` can't leave it to a later run to find out whether the role has reached the running nodes.
@@ -38,10 +39,10 @@ struct Prerequisites {
     try securityGroup?.apply(in: execution)
     try zone.apply(in: execution)
     try roles.apply(in: execution, zone: zone.id)
-    if let bundle {
-      try execution.remember([execution.records.fact(.bundle, bundle.path)])
-      bundleParts = try bundle.upload()
+    if let path: String = Bundle(in: execution.context)?.path {
+      try execution.remember([execution.records.fact(.bundle, path)])
     }
+    bundleParts = try bundle?.upload() ?? []
     try authority?.apply(in: execution)
   }
 

@@ -30,7 +30,7 @@ struct SecurityGroupChanges: Situated {
   init?(in draft: Draft, known: ID<SecurityGroup>? = nil) throws {
     guard draft.cluster.network.createsSecurityGroup else { return nil }
     situation = draft.situation
-    existing = try known.map { try draft.aws.securityGroups([$0]).first } ?? Self.find(in: draft)
+    existing = try Self.find(in: draft) ?? known.flatMap { try draft.aws.securityGroups([$0]).first }
     id = existing?.id
   }
 
@@ -158,10 +158,12 @@ struct SecurityGroupChanges: Situated {
       try execution.remember([execution.records.fact(.securityGroup, group)])
     }
     for rule in removals { try context.aws.revoke(rule, of: group, under: execution.plan) }
-    for rule in additions {
-      try context.effects.retrying("InvalidGroup.NotFound", minutes: 2) {
-        try context.aws.add(rule.source == Opening.nodes ? .init(port: rule.port, source: "\(group)") : rule, to: group)
-      }
+    if additions.isEmpty { return }
+    let rules: [SecurityGroup.Rule] = additions.map {
+      $0.source == Opening.nodes ? .init(port: $0.port, source: "\(group)") : $0
+    }
+    try context.effects.retrying("InvalidGroup.NotFound", minutes: 2) {
+      try context.aws.add(rules.uniqued { "\($0.port) \($0.source)" }, to: group)
     }
   }
 }

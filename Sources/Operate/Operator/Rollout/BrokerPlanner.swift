@@ -29,7 +29,7 @@ final class BrokerPlanner: Planning {
         + (difference.map { " The instance \($0)." } ?? "")
     )
     if try changesAddress(of: broker) {
-      draft.plan.add("The bootstrap address changes, because broker \(broker) advertises the address of its instance.")
+      draft.plan.note("The bootstrap address changes, because broker \(broker) advertises the address of its instance.")
     }
     try planLeftVolume(of: member, of: broker, next: volume)
     try successors.planDifferences(of: member)
@@ -70,13 +70,15 @@ final class BrokerPlanner: Planning {
   /// Shows the partitions that are offline or reject writes while the broker is down.
   func planOutage(of broker: Int) throws {
     if cluster.brokers == [broker] {
-      return draft.plan.add("All partitions are offline while broker \(broker) is down, because it is the only broker.")
+      return draft.plan.note(
+        "All partitions are offline while broker \(broker) is down, because it is the only broker."
+      )
     }
     fewReplicas =
       try fewReplicas
       ?? inventory.runningBrokers.firstResult { try context.answer(to: .listFewReplicas, from: $0) }?.lines.map(\.words)
     guard let fewReplicas else {
-      return draft.plan.add(
+      return draft.plan.note(
         "No broker could list the partitions. Any partition with a single replica is offline while its broker is down."
       )
     }
@@ -92,7 +94,7 @@ final class BrokerPlanner: Planning {
       if partitions.isEmpty { continue }
       let more: String =
         partitions.count > Self.shownPartitions ? " and \(partitions.count - Self.shownPartitions) more" : ""
-      draft.plan.add("These partitions \(text): \(partitions.prefix(Self.shownPartitions).joined(by: " "))\(more).")
+      draft.plan.note("These partitions \(text): \(partitions.prefix(Self.shownPartitions).joined(by: " "))\(more).")
     }
   }
 

@@ -24,10 +24,10 @@ struct BrokerRoll: Applying {
       }
     case .restart:
       try HealthWait(in: execution, advice: advice).run(without: broker)
-      console.log("Broker \(broker): restarting Kafka with the new compose file")
-      try install(update.composeFile, on: broker, applyingWith: context.restart(of: broker))
-      try HealthWait(in: execution, advice: advice).run()
-      try execution.verify(advice: advice) {
+      console.progress.show("restarting Kafka with the new compose file", of: broker)
+      try install(update, applyingWith: context.restart(of: broker))
+      try HealthWait(in: execution, advice: advice).run(showing: [broker])
+      try execution.verify(advice: advice, relistsFirst: false) {
         guard let files: NodeFiles = try files(of: broker) else {
           return "cannot read the configuration of broker \(broker)"
         }
@@ -35,8 +35,9 @@ struct BrokerRoll: Applying {
           ? nil : "broker \(broker) does not have the rendered compose file"
       }
     case .grant:
-      console.log("Broker \(broker): updating users and ACLs")
-      try install(nil, on: broker, applyingWith: .updateUsers)
+      console.progress.show("updating users and ACLs", of: broker)
+      try install(update, applyingWith: .updateUsers)
+      console.progress.showIsUp(broker)
     }
   }
 
@@ -51,12 +52,14 @@ struct BrokerRoll: Applying {
     return cluster.risks(of: files).map { "the new instance of broker \(broker) lacks a fix, without which \($0)" }
   }
 
-  private func install(_ composeFile: ComposeFile?, on broker: Int, applyingWith function: NodeFunction) throws {
-    let member: Member = try member(of: broker)
-    if let composeFile { try send(composeFile.text, as: "docker-compose.yml", to: member) }
-    if let acls: String = context.files.acls { try send(acls, as: "acls", to: member) }
+  private func install(_ update: BrokerUpdate, applyingWith function: NodeFunction) throws {
+    let (broker, member): (Int, Member) = (update.broker, try member(of: update.broker))
+    var files: [(name: String, text: String)] =
+      update.action == .restart ? [("docker-compose.yml", update.composeFile.text)] : []
+    if update.changesACLs, let acls: String = context.files.acls { files.append(("acls", acls)) }
+    for (name, text) in files { try send(text, as: name, to: member) }
     try context.relay(
-      .installFiles(applyingWith: function),
+      .installFiles(named: files.map(\.name), applyingWith: function),
       on: member,
       orFail:
         "the update of broker \(broker) failed, so the roll stopped. Fix the error shown above, render, and run \(script) roll again."

@@ -19,6 +19,8 @@ struct BrokerUpdate {
   var isForFix: Bool = false
   /// The compose file that the broker should run.
   let composeFile: ComposeFile
+  /// False if the node has the rendered users and ACLs.
+  var changesACLs: Bool = true
   /// Brokers that are down go first, and the quorum's leader last.
   var rank: Int = 0
 }
@@ -97,10 +99,11 @@ struct BrokerUpdates: Planning {
 
   private func inPlaceUpdate(of broker: Int, from files: NodeFiles, to rendered: ComposeFile) -> BrokerUpdate? {
     let file: ComposeFile = Flush.safeVersion(of: rendered, for: files)
+    let changesACLs: Bool = cluster.isSecured && !cluster.accepts(files.aclHash, for: .acls, of: broker)
     guard files.has(file, of: broker, in: cluster) else {
-      return BrokerUpdate(broker: broker, action: .restart, composeFile: file)
+      return BrokerUpdate(broker: broker, action: .restart, composeFile: file, changesACLs: changesACLs)
     }
-    guard cluster.isSecured, !cluster.accepts(files.aclHash, for: .acls, of: broker) else { return nil }
+    guard changesACLs else { return nil }
     func users(in lines: [String]) -> [String] { lines.filter { $0.bytewise.hasPrefix("user ") } }
     // Brokers read the users of SASL/PLAIN only at startup.
     let restarts: Bool =

@@ -25,7 +25,7 @@ enum Flush {
 
   static func planChange(from old: ComposeFile?, to new: ComposeFile, in draft: Draft) {
     guard isSet(in: new.text.lines), !isSet(in: old?.text.lines ?? []) else { return }
-    draft.plan.add(
+    draft.plan.note(
       "Kafka will flush each write, so that a power loss costs no acknowledged record. That can cost most of the throughput. To decline it, "
         + "\(refusal), and render."
     )

@@ -32,7 +32,8 @@ struct ImagePulls {
     let console: Console = execution.console
     pending = try pending.filter { pull in
       let broker: Int = pull.update.broker
-      console.log("Broker \(broker): pulling \(pull.image)")
+      console.progress.show("pulling \(pull.image)", of: broker)
+      defer { console.progress.enqueue([broker]) }
       guard let error: String = try failure(of: pull, retriesDenial: isDeployed, in: execution) else { return false }
       let isReplaced: Bool = pull.update.action == .replace
       if isReplaced, let difference: String = try hope(for: broker, after: error, in: execution) {

@@ -44,7 +44,7 @@ struct InterruptedReplacement: Planning {
     else { return false }
     let age: Int = Timestamp(now: context.effects.clock.now).minutes(since: member.instance.launchTime)
     if age >= Self.bootMinutes, try isKnownToBeDown() {
-      draft.plan.add("Broker \(broker) is still down on its new instance \(member.id), after \(age) minutes.")
+      draft.plan.note("Broker \(broker) is still down on its new instance \(member.id), after \(age) minutes.")
       return false
     }
     draft.plan.add(

@@ -21,9 +21,8 @@ struct Replacement: Applying {
   func start(_ broker: Int, isInGroup: Bool, advice: String) throws {
     // An Auto Scaling group launches the successor, even one that the user has created.
     if !isInGroup { try launcher?.launch([broker], in: execution) }
-    console.log("Broker \(broker): waiting for the new instance. This takes several minutes.")
-    try HealthWait(in: execution, advice: advice).run()
-    console.log("Broker \(broker) is up")
+    console.progress.show("waiting for the new instance. This takes several minutes.", of: broker)
+    try HealthWait(in: execution, advice: advice).run(showing: [broker])
     guard try changesAddress(of: broker),
       let listener: ClusterDescription.Clients.InstanceListener = cluster.clients.instanceListener
     else { return }
@@ -40,7 +39,7 @@ struct Replacement: Applying {
     let current: [Member] = inventory.members(among: [old.id])
     try checkGroupsReplace(current)
     try launcher?.prepareSuccessors(of: current, in: execution)
-    console.log("Broker \(broker): stopping Kafka and terminating \(old.id)")
+    console.progress.show("stopping Kafka and terminating \(old.id)", of: broker)
     let result: ProcessResult = try execution.stopKafka(on: old)
     if result.isRefused {
       try context.confirm(

@@ -35,13 +35,13 @@ struct UncleanElections {
     guard let brokers else { throw Failure("could not check whether unclean elections are on. \(advice)") }
     for broker in brokers {
       try HealthWait(in: execution, advice: advice).run(without: broker)
-      execution.console.log("Broker \(broker): restarting Kafka, which turns unclean elections off")
+      execution.console.progress.show("restarting Kafka, which turns unclean elections off", of: broker)
       try execution.context.relay(
         execution.context.restart(of: broker),
         on: execution.member(of: broker),
         orFail: "the restart failed. \(advice)"
       )
-      try HealthWait(in: execution, advice: advice).run()
+      try HealthWait(in: execution, advice: advice).run(showing: [broker])
     }
   }
 }

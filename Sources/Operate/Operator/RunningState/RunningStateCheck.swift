@@ -52,7 +52,7 @@ struct RunningStateCheck: Planning {
       )
       try check(tag, of: "the data on \(volumes.joined(by: " "))")
     case let tag? where !silent.isEmpty:
-      draft.plan.add(
+      draft.plan.note(
         "The tag kafka-requires is \(tag), and broker \(silent.joined(by: " ")) cannot show whether it has run with those settings."
       )
       draft.plan.ask("Continue as if it had not? If unsure, answer no.")
@@ -73,7 +73,7 @@ struct RunningStateCheck: Planning {
     )
     if fits(state) { return }
     if rendered.line.lexicographicallyPrecedes(state.line) { throw try refusal(of: state, of: subject) }
-    draft.plan.add(
+    draft.plan.note(
       "No node responds, and \(subject) \(state.mismatch(with: rendered)). render has not checked that change."
     )
     draft.plan.ask("Do the brokers already run the settings of the rendered files? If unsure, answer no.")
@@ -108,7 +108,7 @@ struct RunningStateCheck: Planning {
       throw try refusal(of: state, of: subject)
     }
     let (old, new): (String, String) = (state[.security] ?? "", rendered[.security] ?? "")
-    draft.plan.add("No broker is running, so security changes all at once: \(old) → \(new).")
+    draft.plan.note("No broker is running, so security changes all at once: \(old) → \(new).")
     if old != "off" && new != "on" { draft.addRisk("Clients GET ACCESS without an ACL.") }
   }
 

@@ -103,7 +103,7 @@ struct AuthorityChanges {
       "Create the certificate authority (CA) in the parameter \(name), encrypted with the KMS key \(key.name)."
     )
     if key.hasOwnAlias, let target: ID<KMSKey> = try key.find(), try !draft.isOwn(target) {
-      draft.plan.add(
+      draft.plan.note(
         "Warning: \(key.name) exists, and its key \(target) was not created for this cluster. For another key, set security.kms_key."
       )
     }
@@ -129,7 +129,9 @@ struct AuthorityChanges {
       throw parameter.unusable(key)
     case .enabled, .unknown:
       guard draft.classification.state == .new else { return }
-      draft.plan.add("Use the existing CA in \(name). The certificates and passwords of an earlier cluster stay valid.")
+      draft.plan.note(
+        "Use the existing CA in \(name). The certificates and passwords of an earlier cluster stay valid."
+      )
     }
   }
 
@@ -193,7 +195,7 @@ struct AuthorityChanges {
       )
     }
     try execution.remember([.authority])
-    try execution.verify {
+    try execution.verify(relistsFirst: false) {
       try parameter.currentKey() == nil ? "Parameter Store does not list \(name)" : nil
     }
   }

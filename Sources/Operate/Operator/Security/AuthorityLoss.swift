@@ -35,7 +35,7 @@ struct AuthorityLoss: Planning {
     if try context.command == .restore
       || mayDataDependOnCA(haveAllNodesAnswered: silent.isEmpty && !inventory.running.isEmpty)
     {
-      draft.plan.add(
+      draft.plan.note(
         "\(context.cluster.name) may have run with a CA, but \(parameter) does not exist. With a new CA, all clients need new certificates "
           + "and passwords (docs/secure.md).\(doubt.map { " \($0)" } ?? "")"
       )

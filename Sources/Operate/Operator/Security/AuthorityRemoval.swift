@@ -15,7 +15,7 @@ struct AuthorityRemoval: Planning {
     for name in ([cluster.authority?.parameter].compactMap(\.self) + records.recorded(.parameter)).uniqued(by: \.self) {
       guard let key: ID<KMSKey> = try aws.parameter(named: name)?.keyID else { continue }
       if let owner: Substring = try AuthorityParameter.otherOwner(of: name, sharedKey: nil, in: context) {
-        draft.plan.add("Keep the CA in \(name), which belongs to the cluster \(owner).")
+        draft.plan.note("Keep the CA in \(name), which belongs to the cluster \(owner).")
         continue
       }
       draft.plan.allow(.delete, on: [name], "Delete the certificate authority (CA) in the parameter \(name).")
@@ -45,17 +45,17 @@ struct AuthorityRemoval: Planning {
       )
     }
     if snapshots.contains(where: cluster.hasSameID) {
-      draft.plan.add("The cluster's snapshots are kept, but the certificates and passwords in them need this CA.")
+      draft.plan.note("The cluster's snapshots are kept, but the certificates and passwords in them need this CA.")
     }
   }
 
   private mutating func planDeletion(of key: ID<KMSKey>) throws {
     guard try isOwn(key) else {
-      return draft.plan.add("Keep the KMS key \(key), which is not known to belong to this cluster.")
+      return draft.plan.note("Keep the KMS key \(key), which is not known to belong to this cluster.")
     }
     let others: [String] = try users(of: key)
     guard others.isEmpty else {
-      return draft.plan.add("Keep the KMS key \(key), which also encrypts \(others.joined(by: " ")).")
+      return draft.plan.note("Keep the KMS key \(key), which also encrypts \(others.joined(by: " ")).")
     }
     draft.plan.allow(
       .delete,

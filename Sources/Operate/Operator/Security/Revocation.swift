@@ -50,9 +50,7 @@ struct Revocation {
   /// Must precede whatever can replace an instance or its list of ACLs.
   static func saveGrants(in execution: Execution) throws {
     guard execution.cluster.isSecured else { return }
-    _ = try execution.inventory.runningBrokers.concurrentMap(limit: 8) { [context = execution.context] in
-      try context.answer(to: .recordGrants, from: $0)
-    }
+    try execution.context.call(.recordGrants, on: execution.inventory.runningBrokers)
   }
 
   func apply(in execution: Execution) throws {
@@ -67,10 +65,9 @@ struct Revocation {
         try context.relay(.forget(dropped), on: member, orFail: "could not update \(member.id). \(advice)")
       }
     }
-    let granted: [String] = try members.flatMap {
-      try context.output(of: .printGrants, on: $0, orFail: "could not read the users and ACLs on \($0.id). \(advice)")
-        .lines
-    }
+    let granted: [String] = try context.outputs(of: .printGrants, on: members) {
+      "could not read the users and ACLs on \($0.id). \(advice)"
+    }.flatMap(\.lines)
     let left: [String] = Set(granted).subtracting(kept).sorted()
     guard left.isEmpty else {
       throw Failure(

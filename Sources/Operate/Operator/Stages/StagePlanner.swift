@@ -28,9 +28,9 @@ struct StagePlanner: Planning {
       if isUpgrade { draft.plan.ask("Start the upgrade?") }
     }
     if cluster.isUpgradingWithPinnedProtocol {
-      draft.plan.add("There is NO WAY BACK if this release has a newer ZooKeeper, except to restore the snapshots.")
+      draft.plan.note("There is NO WAY BACK if this release has a newer ZooKeeper, except to restore the snapshots.")
     } else if isUpgrade {
-      draft.plan.add(
+      draft.plan.note(
         "There is NO WAY BACK once a broker has been upgraded, except to restore the snapshots, which loses newer records."
       )
     }

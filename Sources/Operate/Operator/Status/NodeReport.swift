@@ -40,12 +40,12 @@ struct NodeReport: Sendable {
     }
   }
 
-  /// How much of the data volume is used, in percent; 0 if the node doesn't say.
-  private var usage: Int {
-    summary.bytewise.split(separator: "volume ").dropFirst().first.flatMap { Int($0.prefix(before: "%")) } ?? 0
+  /// How much of the data volume is used, in percent.
+  var usage: Int? {
+    summary.bytewise.split(separator: "volume ").dropFirst().first.flatMap { Int($0.prefix(before: "%")) }
   }
 
-  var isDataVolumeNearlyFull: Bool { usage >= 90 }
+  var isDataVolumeNearlyFull: Bool { usage ?? 0 >= 90 }
   /// Whether Kafka has no space left to run.
   var isStoppedByFullVolume: Bool { usage == 100 || isDown && isDataVolumeNearlyFull }
 

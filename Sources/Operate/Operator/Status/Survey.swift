@@ -10,6 +10,9 @@ struct Survey: Sendable {
   /// One for each running broker, in their order.
   let answers: [(member: Member, answer: NodeAnswer)]
 
+  /// The newest one that the first broker supports, and the one in use; asked for only if an upgrade may need to be finalized.
+  private(set) var metadataVersions: [String] = []
+
   /// A survey that asks no node.
   init(of inventory: Inventory, untagged: [UntaggedInstance] = [], formerInstances: [FormerInstance] = []) {
     (self.inventory, self.formerInstances, self.untagged, answers) = (inventory, formerInstances, untagged, [])
@@ -23,15 +26,20 @@ struct Survey: Sendable {
     let asked: [(member: Member, broker: Int)] = inventory.running.compactMap { member in
       member.broker.flatMap(context.cluster.node).map { (member, $0.broker) }
     }
-    try context.nodes.prepare(asked.map(\.member.instance))
-    answers = try asked.concurrentMap { member, broker in
-      let function: NodeFunction = .reportStatus(
+    let batches: [NodeBatch] = asked.map { member, broker in
+      let isFirst: Bool = member.id == asked[0].member.id
+      let report: NodeFunction = .reportStatus(
         broker: broker,
-        checksCluster: member.id == asked[0].member.id,
+        checksCluster: isFirst,
         markers: context.cluster.fixes.map(\.marker)
       )
-      return (member, NodeAnswer(try context.nodes.call(function, on: member.instance)))
+      return (
+        member.instance, isFirst && context.cluster.finalization != nil ? [report, .printMetadataVersions] : [report]
+      )
     }
+    let results: [[ProcessResult]] = try context.nodes.call(batches)
+    answers = zip(asked, results).map { ($0.member, NodeAnswer($1[0])) }
+    metadataVersions = results.first?.dropFirst().first?.outputText.lastLine.words ?? []
   }
 
   var reports: [(broker: Int, report: NodeReport)] {

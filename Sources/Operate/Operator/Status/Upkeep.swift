@@ -15,6 +15,12 @@ struct Upkeep: Sendable {
   struct Messages: Sendable {
     var results: [String] = []
     var errors: [String] = []
+    var newestBackup: NewestBackup?
+  }
+
+  struct NewestBackup: Sendable {
+    let time: Timestamp?
+    let text: String
   }
 
   let inventory: Inventory
@@ -65,31 +71,33 @@ struct Upkeep: Sendable {
     switch try Lookup(context.snapshots) {
     case .unknown(let error): Messages(errors: [error.message])
     case .known(let snapshots):
-      Messages(
-        results: onNewest(of: Backup.all(snapshots: snapshots, inventory: inventory).filter { $0.kind != .volumes })
-      )
+      onNewest(of: Backup.all(snapshots: snapshots, inventory: inventory).filter { $0.kind != .volumes })
     }
   }
 
-  private func onNewest(of backups: [Backup]) -> [String] {
+  private func onNewest(of backups: [Backup]) -> Messages {
     let advice: String = "Check the policy in Data Lifecycle Manager."
     if let time: String = backups.last(where: { $0.hasAllBrokers && $0.fit != .no })?.time,
       let hours: Int = Timestamp(time)?.hours(before: now)
     {
-      return ["Newest backup: \(time) UTC, \(hours) hours ago"]
-        + (hours > Self.maxBackupHours ? ["Warning: backups should be daily. \(advice)"] : [])
+      return Messages(
+        results: hours > Self.maxBackupHours ? ["Warning: backups should be daily. \(advice)"] : [],
+        newestBackup: NewestBackup(time: Timestamp(time), text: "\(time) UTC, \(hours) hours ago")
+      )
     }
     if !backups.isEmpty {
-      return [
+      return Messages(results: [
         "Warning: no usable backup exists: none has all brokers and fits the rendered files. To list the backups, run \(context.script) restore."
-      ]
+      ])
     }
     guard let hours: Int = inventory.oldestDataVolumeTime?.hours(before: now),
       hours > Self.maxBackupHours
     else {
-      return ["Newest backup: none yet"]
+      return Messages(newestBackup: NewestBackup(time: nil, text: "none yet"))
     }
-    return ["Warning: no usable backup exists, although the data volumes are \(hours) hours old. \(advice)"]
+    return Messages(results: [
+      "Warning: no usable backup exists, although the data volumes are \(hours) hours old. \(advice)"
+    ])
   }
 
   /// Anyone can publish an AMI under any name, so only those of the running one's owner count.

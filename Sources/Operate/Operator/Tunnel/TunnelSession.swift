@@ -81,6 +81,7 @@ final class TunnelSession: Sendable {
     )
     // The plugin is a child of the AWS CLI, and would outlive a signal to the CLI alone.
     request.hasOwnGroup = true
+    context.console.trace(request)
     let forwarder: ChildProcess = try ChildProcess(request)
     defer { close(forwarder) }
     try waitUntilOpen(forwarder, to: member.id)

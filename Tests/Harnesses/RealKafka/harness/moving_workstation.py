@@ -1,5 +1,8 @@
 """A workstation for the procedures that move records: its shells keep their variables and functions."""
+import contextlib
 import json
+import subprocess
+from collections.abc import Iterator
 
 from . import checks, manual, mirror_maker
 from .connected import ConnectedWorkstation
@@ -46,6 +49,15 @@ class MovingWorkstation(ConnectedWorkstation):
         machine.attach(self.new_volume(volume, "/dev/sdg"), "copy")
         self.on_node(machine, "ln -sf xvdg /dev/sdg")
         return machine
+
+    @contextlib.contextmanager
+    def active_group(self, server: str, topic: str, group: str) -> Iterator[None]:
+        words = [checkout / ".build/python/bin/python", checkout / "Tests/Harnesses/RealKafka/records", json.dumps({"bootstrap.servers": server})]
+        with subprocess.Popen([*words, "stay", topic, group]) as consumer:
+            try:
+                yield
+            finally:
+                consumer.kill()
 
     def kafka(self, server: str | dict[str, str] | None, *words: object) -> list[str]:
         """Runs ../records against a plaintext server, with the given settings, or else as the cluster's user `client`."""

@@ -129,30 +129,50 @@ def restore_non_voter(lab: Lab) -> None:
 
 
 @small_scenario("restore-stale-voter", "`restore` completes when the newest snapshot has a controller that was down, beside a broker that was not")
-def restore_stale_voter(lab: Lab) -> SmallCluster:
-    """Also leaves a transaction open in the oldest snapshot, which its coordinator has ended in the newest."""
+def restore_stale_voter(lab: Lab) -> None:
     user = SmallCluster(lab, "--asg", "controller, broker")
     last = nodes(lab)[-1]
-    # Running brokers expect transaction.state.log.num.partitions, which is 50.
-    for topic, replicas in (("payments", "1"), ("__transaction_state", ",".join("3" * 50))):
-        user.on_node(last, f"kafka-node tool kafka-topics --create --topic {topic} --replica-assignment {replicas} --config min.insync.replicas=1")
-    user.kafka(lab.profile.bootstrap, "write", "payments", 0, "open")
     user.on_node(last, "docker stop controller")
 
-    def between(_: list[Machine]) -> None:
-        user.kafka(lab.profile.bootstrap, "abort_open", "payments")
+    def between(machines: list[Machine]) -> None:
+        user.on_node(machines[0], "kafka-node tool kafka-topics --create --topic payments --replica-assignment 1 --config min.insync.replicas=1")
         wait_for_checkpoint(last)
         wait_for_checkpoint(last)
     restore(lab, user, between)
-    return user
 
 
-@scenario("restore-transaction", "the manual's steps end a transaction that a restore has left open", after="restore-stale-voter")
-def end_transaction(lab: Lab, user: SmallCluster) -> None:
-    machine, server = lab.machines[0], lab.profile.bootstrap
-    user.kafka(server, "write", "payments", 0, "plain")
-    expect(len(user.kafka(server, "read", "payments")), 0, "the records that a consumer gets behind the open transaction")
-    header, row = map(str.split, user.paste("recover", "find-hanging", on=machine).strip().splitlines())
-    user.values = {"1234": row[header.index("StartOffset")]}
-    user.paste("recover", "abort-hanging", on=machine)
-    expect(len(user.kafka(server, "read", "payments")), 900, "the records that a consumer gets afterwards")
+@small_scenario("restore-clients", "after a `restore` under a consumer and a transactional producer, each new record is read")
+def restore_clients(lab: Lab) -> None:
+    """The records are in the oldest snapshot. The newest has later offsets, and a coordinator that has ended the open transaction."""
+    user = SmallCluster(lab, "--asg", "broker")
+    old, server = nodes(lab), lab.profile.bootstrap
+    # Running brokers expect 50 partitions of both internal topics.
+    for topic, replicas in (("payments", "1"), ("bills", "1"), ("__transaction_state", ",".join("3" * 50)), ("__consumer_offsets", ",".join("3" * 50))):
+        user.on_node(old[0], f"kafka-node tool kafka-topics --create --topic {topic} --replica-assignment {replicas} --config min.insync.replicas=1")
+    user.kafka(server, "write", "payments", 0, "open")
+    user.kafka(server, "write", "bills", 0, "plain")
+    user.kafka(server, "read", "bills", "behind", 100)
+    for machine in old[:-1]:
+        machine.out("sync")
+        user.back_up(machine)
+    user.kafka(server, "abort_open", "payments")
+    user.kafka(server, "write", "bills", 0, "plain")
+    for group in ("billing", "active"):
+        expect(len(user.kafka(server, "read", "bills", group, 1800)), 1800, "the records before the restore")
+    old[-1].out("sync")
+    user.back_up(old[-1])
+    for machine in old:
+        machine.shut_down = machine.kill
+
+    command = f"./output/orders/cluster.sh restore --yes {time.strftime('%FT%H:%M', time.gmtime())}"
+    with user.followed(), user.active_group(server, "bills", "active"):
+        printed = user.shell(f"if {command} 2>&1; then exit 1; fi")
+    expect_match(printed, r"^cluster.sh: timed out: the group active would skip records \(.* is inactive", "the restore under an active group")
+    # The ends of the partitions are now beyond the stale offset.
+    user.kafka(server, "write", "bills", 0, "plain", "committed")
+    with user.followed():
+        expect_match(user.shell(command), "^Restored the cluster", "the second restore")
+    user.kafka(server, "write", "payments", 0, "committed")
+    expect(len(user.kafka(server, "read", "payments")), 900, "the records behind the open transaction")
+    expect({group: len(user.kafka(server, "read", "bills", group)) for group in ("billing", "active", "behind")},
+           {"billing": 1800, "active": 1800, "behind": 2600}, "the records that each group reads afterwards")

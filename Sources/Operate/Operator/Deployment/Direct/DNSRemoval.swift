@@ -39,7 +39,7 @@ struct DNSRemoval: Planning {
     }
     for record in claims.records where record.isAddress && names.contains(record.host) {
       guard try claims.isOwn(record, in: zone) else {
-        draft.plan.add(
+        draft.plan.note(
           "Keep the DNS record \(record.host), because its address \(record.values.joined(by: " ")) may not be this cluster's. To delete it, run: "
             + context.deletionCommand(of: record, in: zone.id)
         )
@@ -56,12 +56,12 @@ struct DNSRemoval: Planning {
 
   private mutating func plan(_ zone: HostedZone, with all: [DNSRecord]) {
     if !records.isOwn(zone) {
-      draft.plan.add(
+      draft.plan.note(
         "Keep the hosted zone \(zone.id), which this script did not create for \(cluster.name). It is still billed."
       )
     } else if all.count(where: { !$0.isPartOfZone(for: zone.domain) }) > ownRecords.count(where: { $0.zone == zone.id })
     {
-      draft.plan.add("Keep the hosted zone \(zone.id), because it has other DNS records. It is still billed.")
+      draft.plan.note("Keep the hosted zone \(zone.id), because it has other DNS records. It is still billed.")
     } else {
       draft.plan.allow(.delete, on: [zone.id], "Delete the private hosted zone \(zone.domain) (\(zone.id)).")
       // The next launch then creates a zone again.
@@ -77,7 +77,7 @@ struct DNSRemoval: Planning {
       if try classification.mayHaveRun
         || aws.securityGroups(in: vpc).contains(where: { $0.clusterName ?? cluster.name != cluster.name })
       {
-        draft.plan.add(
+        draft.plan.note(
           "Keep the hosted zone \(zone.id) associated with \(vpc). If nothing there uses it, run: \(disassociation(of: zone.id, from: vpc))"
         )
         continue

@@ -21,6 +21,26 @@ final class DirectProvisioner: Provisioner {
   var isDeployed: Bool { !templates.isEmpty }
   var launcher: InstanceLauncher? { pastedGroup?.toCreate == nil ? instances : nil }
 
+  var readings: [Reading] {
+    [
+      { draft in
+        let provisioner: DirectProvisioner = DirectProvisioner(in: draft.context)
+        try provisioner.load(in: draft)
+        _ = try ScalingGroupChanges(
+          of: provisioner.groups(of: draft.cluster),
+          templates: provisioner.templates,
+          planningIn: draft
+        )
+      },
+      { if try SecurityGroupChanges(in: $0) != nil { _ = try $0.network.details() } },
+      { _ = try HostedZoneChanges(planningIn: $0, reservesNames: false, beside: []) },
+      { _ = try NodeRoleChanges(planningIn: $0, zone: nil) },
+      { _ = try Bundle(in: $0.context)?.isStored() },
+      { _ = try BackupPolicyChanges(planningIn: $0) },
+      { _ = try AlarmStackChanges(planningIn: $0, backupPolicy: nil, hasAllInstances: true) },
+    ]
+  }
+
   func load(in draft: Draft) throws {
     templates = try LaunchTemplateChanges.ownTemplates(in: draft)
     guard draft.cluster.launch.needsOwnGroup, pastedGroup == nil else { return }
@@ -38,7 +58,8 @@ final class DirectProvisioner: Provisioner {
     let (cluster, command): (ClusterDescription, OperatorCommand) = (draft.cluster, draft.context.command)
     for member in draft.inventory.removedMembers {
       draft.plan.add(
-        "Broker \(member.brokerName) is no longer in the profile. Its instance \(member.id) keeps running until you terminate it (docs/change.md)."
+        "Broker \(member.brokerName) is no longer in the profile. Its instance \(member.id) keeps running until you terminate it (docs/change.md).",
+        as: .manualChange
       )
     }
     let provide: Work = try planLaunchResources(request, in: draft)

@@ -48,7 +48,7 @@ final class InstanceLauncher {
         continue
       }
       if let member, member.instance.state == .stopped {
-        execution.console.log("Broker \(node.broker): starting the stopped instance \(member.id)")
+        execution.console.progress.show("starting the stopped instance \(member.id)", of: node.broker)
         try execution.aws.start(member.id)
       }
       let instance: ID<Instance> = try member?.id ?? launch(node, in: execution)
@@ -63,7 +63,7 @@ final class InstanceLauncher {
   }
 
   private func launch(_ node: ClusterDescription.Node, in execution: Execution) throws -> ID<Instance> {
-    execution.console.log("Broker \(node.broker): launching an instance")
+    execution.console.progress.show("launching an instance", of: node.broker)
     let request: InstanceRequest = try request(for: node, in: execution.situation)
     let instance: ID<Instance> = try execution.context.effects.retrying(AWSClient.unknownProfile, minutes: 2) {
       try execution.aws.launch(request)
@@ -122,7 +122,7 @@ final class InstanceLauncher {
   func securityGroups(for node: ClusterDescription.Node, in situation: Situation) throws -> [ID<SecurityGroup>] {
     let members: [Member] = situation.inventory.members(of: node.broker)
     if members.contains(where: { $0.group != nil }) { return [] }
-    guard let data: TemplateData = try situation.aws.version(TemplateReference(latestOf: node.group))?.data else {
+    guard let data: TemplateData = try situation.context.version(TemplateReference(latestOf: node.group))?.data else {
       throw Failure("EC2 does not list the launch template of broker \(node.broker). Run \(situation.script) launch.")
     }
     // EC2 rejects a subnet or groups beside a network interface (EC2 API reference, RunInstances).

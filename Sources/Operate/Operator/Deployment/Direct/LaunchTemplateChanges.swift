@@ -22,11 +22,10 @@ struct LaunchTemplateChanges {
   /// The names of the cluster's launch templates that exist.
   static func ownTemplates(in draft: Draft) throws -> [String] {
     let (cluster, names): (ClusterDescription, [String]) = (draft.cluster, draft.cluster.templateNodes.map(\.group))
-    let versions: [TemplateVersion?] = try names.concurrentMap(limit: 8) { [aws = draft.aws] in
-      try aws.version(TemplateReference(latestOf: $0))
-    }
-    return try zip(names, versions).compactMap { name, version in
-      guard let version else { return nil }
+    return try names.compactMap { name in
+      guard let version: TemplateVersion = try draft.context.version(TemplateReference(latestOf: name)) else {
+        return nil
+      }
       let isOwn: Bool
       if version.data.values(ofTag: Tag.clusterKey).contains(cluster.name) {
         try draft.checkOwner(of: "the launch template \(name)", withIDs: version.data.values(ofTag: Tag.clusterIDKey))
@@ -54,7 +53,7 @@ struct LaunchTemplateChanges {
       let (name, path, source): (String, String, String) = (
         node.group, RenderedFiles.templatePath(of: node), try context.files.image(of: node)
       )
-      let latest: TemplateVersion? = try draft.aws.version(TemplateReference(latestOf: name))
+      let latest: TemplateVersion? = try draft.context.version(TemplateReference(latestOf: name))
       let keepsImage: Bool =
         !context.options.contains(.newImage) && latest?.description?.bytewise.hasSuffix(" \(source)") == true
       let image: String =
@@ -78,9 +77,9 @@ struct LaunchTemplateChanges {
         draft.plan.add("Create the launch template \(name), with the AMI \(image).")
         continue
       }
-      let deployed: YAMLNode? = try draft.aws.settings(of: TemplateReference(latestOf: name))
+      let deployed: YAMLNode? = try context.latestSettings(ofTemplate: name)
       if deployed == nil {
-        draft.plan.add(
+        draft.plan.note(
           "Could not read the launch template \(name), so this plan does not show which settings it loses."
         )
       }

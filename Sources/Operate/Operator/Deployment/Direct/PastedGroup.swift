@@ -35,7 +35,7 @@ struct PastedGroup {
     }
     guard owner == .nobody, [.launch, .restore, .roll].contains(draft.context.command) else { return }
     try draft.context.wait {
-      try draft.aws.autoScalingGroup(named: own)?.isBeingDeleted == true
+      try draft.context.autoScalingGroup(named: own)?.isBeingDeleted == true
         ? .waiting("the earlier Auto Scaling group \(own) is still being deleted") : .done
     }
     let subnets: [ID<Subnet>] = try SubnetChoice(in: draft.situation).subnets(of: cluster.nodes)
@@ -45,7 +45,7 @@ struct PastedGroup {
   /// Plans the group's growth, and the calls that follow its creation, in case a launch was interrupted between them.
   func planCompletion(in draft: Draft) throws -> Work? {
     guard owner == .program, let name else { return nil }
-    guard let group: AutoScalingGroup = try draft.aws.autoScalingGroup(named: name),
+    guard let group: AutoScalingGroup = try draft.context.autoScalingGroup(named: name),
       let size: Int = group.desiredCapacity
     else { throw Failure("Auto Scaling no longer lists the group \(name). Run this command again.") }
     let count: Int = draft.cluster.nodes.count
@@ -60,11 +60,11 @@ struct PastedGroup {
       )
     }
     let needsPolicy: Bool = size < count || group.instanceMaintenancePolicy?.minHealthyPercentage == nil
-    if needsPolicy { ScalingGroupChanges.planMaintenancePolicy(of: name, in: draft) }
+    if needsPolicy { try ScalingGroupChanges.planMaintenancePolicy(of: name, in: draft) }
     draft.planRebalancing(of: group, named: name)
     return { [subnets] execution in
       if needsPolicy { try ScalingGroupChanges.setMaintenancePolicy(of: name, in: execution.context) }
-      try execution.aws.suspendRebalancing(ofGroup: name)
+      if group.rebalancesZones { try execution.aws.suspendRebalancing(ofGroup: name) }
       if size < count {
         try execution.aws.enlarge(group: name, to: count, maxSize: max(group.maxSize, count), in: subnets)
       }

@@ -12,7 +12,7 @@ struct RoleRemoval: Planning {
     for name in Set(records.recorded(.role) + history.sessionRoles).subtracting(rendered).sorted()
     where name != cluster.resources.instanceProfile {
       if name == cluster.resources.sessionRole && !inventory.volumeIDs.isEmpty && !context.options.contains(.andData) {
-        draft.plan.add("Keep the IAM role \(name), which is free. The next launch needs it, and cannot create it.")
+        draft.plan.note("Keep the IAM role \(name), which is free. The next launch needs it, and cannot create it.")
       } else if let role: ClusterRole = try ignoring("AccessDenied", in: { try ClusterRole(named: name, in: context) })
       {
         roles.append(role)
@@ -34,6 +34,6 @@ struct RoleRemoval: Planning {
 extension Draft {
   /// The operator's policy may no longer cover a resource that the profile has dropped.
   func skip(_ subject: String, denied call: String) {
-    plan.add("Skip \(subject), because AWS denies \(call). iam/operator.json has the permissions.")
+    plan.note("Skip \(subject), because AWS denies \(call). iam/operator.json has the permissions.")
   }
 }

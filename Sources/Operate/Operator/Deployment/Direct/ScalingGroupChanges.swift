@@ -12,6 +12,7 @@ struct ScalingGroupChanges {
 
   private static let policyKey: String = "InstanceMaintenancePolicy"
 
+  /// Those that are missing or differ.
   private var groups: [(group: Group, exists: Bool)] = []
 
   /// Those that the rendered files have, unless the user pastes.
@@ -30,15 +31,17 @@ struct ScalingGroupChanges {
   init(of wanted: [Group], templates: [String], planningIn draft: Draft) throws {
     for group in wanted {
       let existing: AutoScalingGroup? = try draft.ownGroup(named: group.name, templates: templates)
-      groups.append((group, existing != nil))
       guard let existing else {
+        groups.append((group, false))
         try Self.checkCanCreate(group, in: draft.context)
         draft.plan.add(
           "Create the Auto Scaling group \(group.name) with a capacity of \(group.size) in \(group.subnets.joined(by: ", ")), and suspend its process AZRebalance."
         )
         continue
       }
+      let before: [String] = draft.plan.sentences
       try Self.planUpdate(of: existing, to: group, in: draft)
+      if draft.plan.sentences != before { groups.append((group, true)) }
     }
   }
 
@@ -67,7 +70,7 @@ struct ScalingGroupChanges {
     let wanted: [Int?]? = try request(for: group.name, in: draft.context)[policyKey]?.leaves.map {
       $0.text.flatMap { Int($0) }
     }
-    if range != wanted { planMaintenancePolicy(of: group.name, in: draft) }
+    if range != wanted { try planMaintenancePolicy(of: group.name, in: draft) }
     draft.planRebalancing(of: existing, named: group.name)
   }
 
@@ -87,9 +90,11 @@ struct ScalingGroupChanges {
     )
   }
 
-  static func planMaintenancePolicy(of name: String, in draft: Draft) {
+  /// An older AWS CLI never shows the policy, so nothing is known to differ.
+  static func planMaintenancePolicy(of name: String, in draft: Draft) throws {
     draft.plan.add(
-      "Give the Auto Scaling group \(name) an instance maintenance policy that terminates before it launches."
+      "Give the Auto Scaling group \(name) an instance maintenance policy that terminates before it launches.",
+      as: try draft.aws.canCreateGroup(with: policyKey) ? .change : .note
     )
   }
 
@@ -126,7 +131,7 @@ extension Draft {
   ///
   /// One that was created from pasted commands may lack the cluster's tag, but then has its instances or one of its `templates`.
   func ownGroup(named name: String, templates: [String]) throws -> AutoScalingGroup? {
-    guard let group: AutoScalingGroup = try aws.autoScalingGroup(named: name) else { return nil }
+    guard let group: AutoScalingGroup = try context.autoScalingGroup(named: name) else { return nil }
     if group.clusterName == cluster.name || inventory.groups.contains(name)
       || group.template?.name.map(templates.contains) == true
     {

@@ -25,7 +25,7 @@ struct SecurityGroupRemoval {
         draft.plan.allow(.delete, on: [group], "Delete the security group \(group).")
         deleted.append(group)
       } else {
-        draft.plan.add("Keep the security group \(group), which is also used by \(users.joined(by: " ")).")
+        draft.plan.note("Keep the security group \(group), which is also used by \(users.joined(by: " ")).")
         self.kept.append(group)
       }
     }

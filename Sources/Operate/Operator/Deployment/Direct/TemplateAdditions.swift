@@ -46,7 +46,7 @@ struct TemplateAdditions: Planning {
     for group in latest?.data.securityGroups ?? [] where !listed.contains(group.description) {
       let origin: Origin = try group == securityGroup ? .profile : origin(of: group.description, in: name)
       if origin == .hand || origin == .unknown && listed.isEmpty {
-        draft.plan.add("Keep the security group \(group), which was added to the launch template \(name) by hand.")
+        draft.plan.note("Keep the security group \(group), which was added to the launch template \(name) by hand.")
         kept.append(group)
       } else if cluster.network.createsSecurityGroup {
         needsOwn = true
@@ -64,7 +64,7 @@ struct TemplateAdditions: Planning {
     if try origin(of: deployed, in: name) == .profile { return rendered }
     if let rendered, try replaces(deployed, with: rendered, in: latest) { return rendered }
     let warning: String = rendered.map { " The nodes DO NOT START unless its role has the permissions of \($0)." } ?? ""
-    draft.plan.add("Keep the instance profile \(deployed) in the launch template \(name).\(warning)")
+    draft.plan.note("Keep the instance profile \(deployed) in the launch template \(name).\(warning)")
     return deployed
   }
 
@@ -79,7 +79,7 @@ struct TemplateAdditions: Planning {
     if isChosen {
       draft.plan.ask(question)
     } else if context.options.contains(.dryRun) {
-      draft.plan.add("Ask first: \(question)")
+      draft.plan.note("Ask first: \(question)")
     } else if try !console.confirms("\(question) If not, you must give its role the policy in iam/.") {
       draft.remember([records.fact(.keptProfile, deployed)])
       return false

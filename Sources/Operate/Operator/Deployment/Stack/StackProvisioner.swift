@@ -24,6 +24,16 @@ final class StackProvisioner: Provisioner {
   var isDeployed: Bool { stack?.isEmpty == false }
   var deployedTemplate: String? { deployed?.text }
 
+  var readings: [Reading] {
+    [
+      { draft in
+        let provisioner: StackProvisioner = StackProvisioner(in: draft.context)
+        try provisioner.load(in: draft)
+        _ = try provisioner.update(in: draft)
+      }
+    ]
+  }
+
   func load(in draft: Draft) throws {
     (stack, deployed) = (try aws.stack(named: name), nil)
     guard let found: AWS.Stack = stack else { return }
@@ -117,7 +127,9 @@ final class StackProvisioner: Provisioner {
     }
     _ = DataVolumeChanges(planningIn: draft, for: wanted)
     let sharedGroup: String? = draft.cluster.dataVolume.givesIdentity ? draft.cluster.nodes[0].group : nil
-    if let sharedGroup { draft.planRebalancing(of: try aws.autoScalingGroup(named: sharedGroup), named: sharedGroup) }
+    if let sharedGroup {
+      draft.planRebalancing(of: try context.autoScalingGroup(named: sharedGroup), named: sharedGroup)
+    }
 
     return { [self] execution, watch in
       try wanted.authority?.enableRetainedKey(under: execution.plan, with: aws)
@@ -137,7 +149,7 @@ final class StackProvisioner: Provisioner {
         .filter { !update.resources.map(\.id).contains($0) }
         try execution.waitUntilListed(created.map(ID.init), among: \.dataVolumeIDs)
       }
-      try aws.protect(stack: name)
+      if leftover != nil || stack?.isProtected != true { try aws.protect(stack: name) }
       // The stack manages only the volumes that it has created, and may have changed those just now.
       try execution.reload()
       try execution.inspect { DataVolumeChanges(planningIn: $0, for: wanted) }.apply(in: execution)

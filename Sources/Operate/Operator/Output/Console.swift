@@ -1,3 +1,4 @@
+import YAML
 import AWS
 import Operations
 import Platform
@@ -33,20 +34,30 @@ struct UsageError: Error {
 final class Console: Sendable {
   static let usualResumption: String = "run this command again"
 
+  /// Prints nothing, and gets no answer.
+  static var muted: Console { Console(NoTerminal()) }
+
+  let progress: ProgressDisplay
   private let terminal: any Terminal
+  private let options: Set<OperatorCommand.Option>
   private let printed: Mutex<Set<String>> = Mutex([])
 
   private let resumption: Mutex<String?> = Mutex(nil)
   private let unfinished: Mutex<String?> = Mutex(nil)
 
-  init(_ terminal: any Terminal) { self.terminal = terminal }
+  init(_ terminal: any Terminal, options: Set<OperatorCommand.Option> = []) {
+    (self.terminal, self.options, progress) = (terminal, options, ProgressDisplay(on: terminal))
+  }
 
   var isInteractive: Bool { terminal.isInteractive }
 
   /// Returns the answer without the spaces around it; empty if there is none.
   func ask(_ question: String) throws -> String {
-    terminal.write(Array("\(question) ".utf8), to: .errors)
-    guard let answer: String = try terminal.readLine() else {
+    let answer: String? = try progress.hidden {
+      progress.write(Array("\(question) ".utf8), to: .errors)
+      return try terminal.readLine()
+    }
+    guard let answer else {
       log("")
       return ""
     }
@@ -62,16 +73,22 @@ final class Console: Sendable {
   /// Sets what to print before any error from now on, because that would leave the cluster down.
   func warnOfFailure(_ text: String?) { unfinished.withLock { $0 = text } }
 
-  func print(_ line: String) { write(line, to: .output) }
+  /// With `--json`, the document is the only result.
+  func print(_ line: String) { if !options.contains(.json) { write(line, to: .output) } }
+
+  func print(document: YAMLNode) { if options.contains(.json) { progress.write(document.jsonBytes, to: .output) } }
+
+  /// Tells the user that a program starts.
+  func trace(_ request: ProcessRequest) {
+    guard request.program == "aws" else { return }
+    progress.show(call: CallKind(of: request) == .node ? "calling a node" : request.arguments.prefix(2).joined(by: " "))
+    if options.contains(.verbose) { log("+ aws \(request.arguments.joined(by: " "))") }
+  }
 
   func log(_ line: String) { write(line, to: .errors) }
 
-  /// A line can quote a node or a tag, whose control characters could rewrite what the terminal shows.
   private func write(_ line: String, to stream: TerminalStream) {
-    let printable: String.UnicodeScalarView = line.unicodeScalars.filter {
-      $0 == "\n" || $0 == "\t" || $0.properties.generalCategory != .control
-    }
-    terminal.write(Array("\(String(printable))\n".utf8), to: stream)
+    progress.write(Array("\(line.printable)\n".utf8), to: stream)
   }
 
   func printOnce(_ line: String) { if isFirst(line) { print(line) } }
@@ -82,8 +99,8 @@ final class Console: Sendable {
 
   /// Passes on what a program has written, and returns its exit status.
   func show(_ result: ProcessResult) -> Int32 {
-    terminal.write(result.errors, to: .errors)
-    terminal.write(result.output, to: .output)
+    progress.write(result.errors, to: .errors)
+    progress.write(result.output, to: .output)
     return result.status ?? 1
   }
 
@@ -129,4 +146,12 @@ final class Console: Sendable {
     default: "\(error)"
     }
   }
+}
+
+private struct NoTerminal: Terminal {
+  var isInteractive: Bool { false }
+  var size: TerminalSize? { nil }
+
+  func readLine() -> String? { nil }
+  func write(_ bytes: [UInt8], to stream: TerminalStream) {}
 }
