@@ -33,7 +33,8 @@ enum ProcedureTable {
 
   /// The sections without steps.
   static let explanations: Set<String> = [
-    "Recover or delete a cluster", "What a power loss costs", "Change a cluster", "Before the launch", "Security",
+    "Recover or delete a cluster", "What a power loss costs", "Offsets and transactions", "Change a cluster",
+    "Before the launch", "Security",
     "Report a vulnerability", "Threat model", "Who can read the CA", "Accepted risks",
     "What the operator's policy allows", "Pasted clusters", "Narrow or extend it", "What to approve",
   ]
@@ -181,10 +182,9 @@ enum ProcedureTable {
     Row(title: "Test a backup", script: "\(backUp)\nfollow 1; said 'Restore to '"),
     Row(
       title: "Restore",
-      script: "\(backUp)\nfollow 1; has 2026-12-21T03:00; on_node 1 2; called 'reset-offsets'",
+      script: "\(backUp)\nfollow 1; has 2026-12-21T03:00; called 'kafka-transactions .*find-hanging'",
       changes: everything
     ),
-    Row(title: "End an open transaction", script: "on_node 1 1; on_node 1 2; called 'kafka-transactions abort'"),
     // ProcedureTests has a grown cluster.
     Row(title: "The output directory is lost", script: "rm -r output; follow 1; \(rolled); skip 2"),
     Row(

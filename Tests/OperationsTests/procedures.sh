@@ -105,7 +105,7 @@ lose_volume() {
   local instance volume
   instance=$(instance_of "$1") volume=$(volume_of "$1")
   # The node remembers its broker id, so it claims no other volume.
-  cluster.sh shell "$1" true
+  cluster.sh shell "$1" sudo true
   echo "BROKER_ID=$1" | cat lab/node/node.env - > node.env
   mv node.env "lab/$instance"
   aws ec2 delete-tags --resources "$volume" --tags Key=kafka-broker-id

@@ -13,16 +13,15 @@ package enum CallKind: Sendable {
   case local
 
   private static let readVerbs: [String] = ["describe-", "get-", "head-", "list-"]
-  private static let nodeOperations: [String] = ["get-command-invocation", "send-command", "send-ssh-public-key"]
 
   package init(of request: ProcessRequest) {
     let operation: String = request.arguments.dropFirst().first ?? ""
     let isRehearsal: Bool = !Set(request.arguments).isDisjoint(with: ["--dry-run", "--generate-cli-skeleton"])
     self =
-      switch request.program {
-      case "aws" where Self.nodeOperations.contains(operation), "ssh": .node
-      case "aws" where isRehearsal || Self.readVerbs.contains(where: operation.bytewise.hasPrefix): .read
-      case "aws", "terraform": .change
+      switch (request.program, operation) {
+      case ("aws", "get-command-invocation"), ("aws", "send-command"), ("aws", "send-ssh-public-key"), ("ssh", _): .node
+      case ("aws", _) where isRehearsal || Self.readVerbs.contains(where: operation.bytewise.hasPrefix): .read
+      case ("aws", _), ("terraform", _): .change
       default: .local
       }
   }
