@@ -74,7 +74,8 @@ class Sweep:
         violations = [f"the dry run: {text}" for text in dry.violations + self.changes(dry)]
         violations += [f"{name} exited with status {run.status}" for name, run in (("the dry run", dry), ("the command", self.undisturbed)) if run.status]
         later = self.continue_from(self.undisturbed.end)
-        checks = [self.runner.run(["roll", "--check"], self.undisturbed.end, self.data)] if self.words[0] == "roll" else []
+        converges = self.words[0] == "roll" and not self.scenario.acts_again
+        checks = [self.runner.run(["roll", "--check"], self.undisturbed.end, self.data)] if converges else []
         violations += [f"roll --check fails afterwards:\n{plan_in(run.log.decode()) or last_line(run)}" for run in checks if run.status]
         return Verdict(violations + self.judge(self.undisturbed) + later.violations, [dry, self.undisturbed, *checks, *later.runs])
 

@@ -10,7 +10,7 @@ struct LaunchChecks: Planning {
   static let readings: [Reading] = [
     { _ = try UntaggedSearch(context: $0.context, inventory: $0.inventory).run() },
     { try Neighbors(in: $0.context).checkIDIsUnused(by: $0.inventory) },
-    { try AccountChecks.run(for: $0.inventory.nodesWithoutInstance, in: $0) },
+
   ]
 
   /// Returns what the plan does about lost data volumes, if there are any and the command can create blank ones.

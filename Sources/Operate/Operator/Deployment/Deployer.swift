@@ -139,6 +139,9 @@ final class Deployer {
   }
 
   func verify(in execution: Execution) throws {
+    try execution.inspect {
+      try $0.readAhead([{ _ = try $0.nextVersion(of: $0.cluster.nodes[0]) }, { _ = try $0.context.inventory() }])
+    }
     try execution.verify {
       try execution.inspect(provisioner.load)
       guard provisioner.isDeployed else { return "AWS does not list the deployed resources" }

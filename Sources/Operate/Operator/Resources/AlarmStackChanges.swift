@@ -142,7 +142,8 @@ struct AlarmStackChanges {
         "Warning: the cluster has NO ALARMS, because AWS denied their stack. An administrator must run: \(command)"
       )
     }
-    guard try failure(of: { try context.aws.waitUntilCreated(stack: name) }) == nil else {
+    // A deployment returns only once its stack is complete.
+    guard try action == .create || failure(of: { try context.aws.waitUntilCreated(stack: name) }) == nil else {
       throw Failure("the stack \(name) was not created completely. \(advice)")
     }
     if let email: String = cluster.resources.alarmEmail {

@@ -10,6 +10,7 @@ struct ScalingGroupChanges {
     let subnets: [ID<Subnet>]
   }
 
+  private static let distributionKey: String = "AvailabilityZoneDistribution"
   private static let policyKey: String = "InstanceMaintenancePolicy"
 
   /// Those that are missing or differ.
@@ -79,7 +80,7 @@ struct ScalingGroupChanges {
   }
 
   static func checkCanCreate(_ group: Group, in context: Context) throws {
-    let setting: String = "AvailabilityZoneDistribution"
+    let setting: String = distributionKey
     guard try request(for: group.name, in: context)[setting] != nil, try !context.aws.canCreateGroup(with: setting)
     else {
       return
@@ -111,16 +112,18 @@ struct ScalingGroupChanges {
   func apply(in execution: Execution) throws {
     let (context, aws): (Context, AWSClient) = (execution.context, execution.aws)
     for (group, exists) in groups {
+      var request: YAMLNode = try Self.request(for: group.name, in: context)
+      // A CLI that knows the distribution, as the plan has checked, also knows the older maintenance policy.
+      let isCreatedWithPolicy: Bool = !exists && request[Self.distributionKey] != nil
       if exists {
         try aws.enlarge(group: group.name, to: group.size, maxSize: group.size, in: group.subnets)
       } else {
-        var request: YAMLNode = try Self.request(for: group.name, in: context)
-        request[Self.policyKey] = nil
+        if !isCreatedWithPolicy { request[Self.policyKey] = nil }
         try context.effects.retrying(AWSClient.unknownProfile, minutes: 2) {
           try aws.createGroup(from: request, in: group.subnets)
         }
       }
-      try Self.setMaintenancePolicy(of: group.name, in: context)
+      if !isCreatedWithPolicy { try Self.setMaintenancePolicy(of: group.name, in: context) }
       try aws.suspendRebalancing(ofGroup: group.name)
     }
   }
