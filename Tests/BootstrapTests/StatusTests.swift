@@ -177,8 +177,8 @@ struct StatusTests {
   /// The output of `kafka-metadata-quorum describe --replication`, of which Kafka 3.9 added the second column.
   @Test(arguments: [
     ("10002 AAAA 9 0 99000 99000 Follower", "healthy"),
-    ("10002 AAAA 5 4 60000 60000 Follower", "controller 10002 is not in a quorum. Do not"),
-    ("10002 -1 10 -1 -1 Follower", "controller 10002 is not in a quorum. Do not"),
+    ("10002 AAAA 5 4 60000 60000 Follower", "controller 10002 is not in a quorum. Before a restart"),
+    ("10002 -1 10 -1 -1 Follower", "controller 10002 is not in a quorum. Before a restart"),
     (
       "10001 AAAA 5 4 60000 60000 Follower",
       "this controller is not in a quorum. If that lasts while the other nodes work: sudo docker restart controller"

@@ -61,6 +61,6 @@ ask_groups() { tool timeout 100 "kafka-$1-groups" --bootstrap-server $BOOTSTRAP 
 # reset_offsets KIND GROUP: reads lines of TOPIC,PARTITION,OFFSET. Kafka refuses that for an active group. Older tools can't read a pipe.
 reset_offsets() {
   # shellcheck disable=SC2016  # the container's shell expands it
-  tool timeout 100 sh -c 'cat > /tmp/offsets && exec "$@" /tmp/offsets' sh "kafka-$1-groups" --bootstrap-server $BOOTSTRAP \
-    --reset-offsets --execute "--group=$2" --from-file
+  tool timeout 100 sh -c 'file=$(mktemp) && trap "rm $file" EXIT && cat > "$file" && "$@" "$file"' sh "kafka-$1-groups" \
+    --bootstrap-server $BOOTSTRAP --reset-offsets --execute "--group=$2" --from-file
 }
