@@ -30,8 +30,7 @@ struct GroupTools {
 
   /// The tools of the other kinds can set offsets from Kafka 4.2 on, before which those are previews.
   private var kinds: [Group.Kind] {
-    Requirements("release:\(context.cluster.release)").line.lexicographicallyPrecedes([8, 2])
-      ? [.consumer] : [.consumer, .share, .streams]
+    context.cluster.hasRelease(from: [8, 2]) ? [.consumer, .share, .streams] : [.consumer]
   }
 
   func offsets() throws -> Listing {

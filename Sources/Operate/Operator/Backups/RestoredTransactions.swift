@@ -33,7 +33,7 @@ struct RestoredTransactions: Applying {
 
   /// The tool, and the requests that it makes, came with Kafka 3.0.
   private static func hasTool(_ cluster: ClusterDescription) -> Bool {
-    Int(cluster.release.prefix(before: ".")) ?? 0 >= 7
+    cluster.hasRelease(from: [7, 0])
   }
 
   static func plan(in draft: Draft) {

@@ -69,6 +69,8 @@ extension ClusterDescription {
   var securityGroupName: String { "kafka-\(name)" }
   /// Only the instances of a shared launch template need no tag that says which broker they are.
   var hasSharedTemplate: Bool { dataVolume.givesIdentity && nodes.count > 1 }
+  /// Whether its release is of this line, such as `[8, 2]`, or of a later one.
+  func hasRelease(from line: [Int]) -> Bool { !Requirements("release:\(release)").line.lexicographicallyPrecedes(line) }
   /// The first node of each launch template.
   var templateNodes: [Node] { nodes.uniqued(by: \.directory) }
 
