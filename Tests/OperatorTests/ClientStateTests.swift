@@ -23,6 +23,11 @@ import Testing
       var firstFuture: Int?
       /// The last timestamp of each open transaction, by its first offset.
       var open: [Int: Int] = [:]
+      /// Those of them that the coordinator lists as ongoing, which `find-hanging` omits.
+      var ongoing: Set<Int> = []
+      /// The groups that can't be read until another has been reset.
+      var unreadable: Set<String> = []
+      var writesAfterFirstLook = false
       var isDown = false
     }
 
@@ -36,33 +41,64 @@ import Testing
         let options = Set(function.words)
         switch function.words[0] {
         case "ask_groups" where options.contains("--list"):
-          return .success(function.words[1] == "consumer" ? state.offsets.keys.sorted().joined(by: "\n") : "")
+          let groups = state.offsets.keys.filter { function.words[1] == ($0 == "queue" ? "share" : "consumer") }
+          return .success(groups.sorted().joined(by: "\n"))
+        case "ask_groups" where options.contains("--execute"):
+          state.offsets["queue"] = options.contains("--to-latest") ? state.end : state.firstNew
         case "ask_groups" where options.contains("--describe"):
           let described = state.offsets.filter {
-            options.contains("--all-groups") || options.contains("--group=\($0.key)")
+            options.contains("--all-groups") && $0.key != "queue" || options.contains("--group=\($0.key)")
           }
-          if described["broken"] != nil { return .success("\nError: Executing consumer group command failed") }
+          if described.keys.contains(where: state.unreadable.contains) {
+            return .success("\nError: Executing consumer group command failed")
+          }
           let rows = described.map {
             "\($0.padding(toLength: 15, withPad: " ", startingAt: 0)) bills 0 \($1) \(state.end) 0 - - -"
           }
           return .success(
-            (["GROUP           TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID"] + rows)
-              .joined(by: "\n")
+            ([
+              "GROUP           TOPIC PARTITION \(function.words[1] == "share" ? "START" : "CURRENT")-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID"
+            ] + rows)
+            .joined(by: "\n")
           )
         case "ask_groups":
           let first =
             options.contains("--to-latest")
             ? nil : options.contains("\(ClientStateTests.cutoff).000") ? state.firstNew : state.firstFuture
+          defer {
+            if state.writesAfterFirstLook && options.contains("--to-latest") == false
+              && !options.contains("\(ClientStateTests.cutoff).000")
+            {
+              state.end = 500
+            }
+          }
           return .success("Warn: a note\n\"bills\",0,\(first ?? state.end)")
         case "reset_offsets" where state.active.contains(function.words[2]):
           return .success("\nError: Assignments can only be reset if the group is inactive.")
         case "reset_offsets":
+          state.unreadable = []
           state.offsets[function.words[2]] = function.input?.words[0].split(separator: ",").last.flatMap { Int($0) }
         case "list_hanging_transactions":
           let heading =
             "Topic\tPartition\tProducerId\tProducerEpoch\tCoordinatorEpoch\tStartOffset\tLastTimestamp\tDuration(min)"
-          return .success(([heading] + state.open.map { "bills\t0\t7\t0\t-1\t\($0)\t\($1)\t9" }).joined(by: "\n"))
-        case "abort_transaction": state.open[Int(function.words[3]) ?? 0] = nil
+          let rows = state.open.filter { !state.ongoing.contains($0.key) }.map { "bills\t0\t7\t0\t-1\t\($0)\t\($1)\t9" }
+          return .success(([heading] + rows).joined(by: "\n"))
+        case "topics": return .success("bills")
+        case "transactions" where options.contains("list"):
+          let rows = state.ongoing.map { "my app \($0)   \t1\t\($0)\tOngoing  \t" }
+          return .success((["TransactionalId\tCoordinator\tProducerId\tTransactionState\t"] + rows).joined(by: "\n"))
+        case "transactions" where options.contains("describe"):
+          let id = Int(function.words[2].words[2]) ?? 0
+          return .success(
+            "ProducerId\tCurrentTransactionStartTimeMs\tTopicPartitions\t\n\(id) \t\(state.open[id] ?? 0) \tgone-3,bills-0\t"
+          )
+        case "transactions" where options.isSuperset(of: ["describe-producers", "--topic=bills"]):
+          let rows = state.ongoing.map {
+            "\($0)\t\(state.open[$0] ?? 0)\t\(state.open[$0] == nil ? "None" : "\($0)")\t"
+          }
+          return .success((["ProducerId\tLastTimestamp\tCurrentTransactionStartOffset\t"] + rows).joined(by: "\n"))
+        case "transactions" where options.contains("abort"):
+          state.open[Int(function.words[4].filter(\.isNumber)) ?? 0] = nil
         default: Issue.record("unexpected call: \(function.words)")
         }
         return .success("")
@@ -131,9 +167,35 @@ import Testing
     }
   }
 
-  @Test func `a transaction that began after the restore stays open`() throws {
+  @Test func `the next run leaves a repaired group alone, and lowers any offset beyond the current end`() throws {
+    let (kafka, account) = (
+      Kafka(.init(offsets: ["a": 150, "b": 150], active: ["a"], firstNew: 100)), try FakeAccount(.running)
+    )
+    #expect(try repair(kafka, in: account) != "")
+    kafka.state.withLock { ($0.active, $0.end, $0.offsets["b"], $0.offsets["c"]) = ([], 500, 400, 900) }
+    #expect(try repair(kafka, in: account) == "")
+    #expect(kafka.state.withLock { $0.offsets } == ["a": 100, "b": 400, "c": 100])
+  }
+
+  @Test func `a share group goes to the restored end, and never to a later one`() throws {
+    let kafka = Kafka(.init(offsets: ["queue": 150], end: 500, firstNew: 100))
+    #expect(try repair(kafka) == "")
+    #expect(kafka.state.withLock { $0.offsets } == ["queue": 100])
+
+    let (hidden, account) = (Kafka(.init(offsets: ["queue": 150])), try FakeAccount(.running))
+    hidden.state.withLock { $0.writesAfterFirstLook = true }
+    #expect(
+      try repair(hidden, in: account).contains(
+        "the group queue would skip records (new records hide offset 100 of bills-0"
+      )
+    )
+    #expect(hidden.state.withLock { $0.offsets } == ["queue": 150])
+  }
+
+  @Test(arguments: [[], [10, 120]] as [Set<Int>])
+  func `a transaction that began after the restore stays open`(ongoing: Set<Int>) throws {
     let time = try #require(Timestamp(Self.cutoff)).milliseconds
-    let kafka = Kafka(.init(open: [10: time - 1, 120: time]))
+    let kafka = Kafka(.init(open: [10: time - 1, 120: time], ongoing: ongoing))
     #expect(try repair(kafka) == "")
     #expect(kafka.state.withLock { $0.open } == [120: time])
   }
@@ -143,9 +205,14 @@ import Testing
   }
 
   @Test func `a group that can't be read is named, and the others are repaired`() throws {
-    let kafka = Kafka(.init(offsets: ["a": 150, "broken": 150]))
-    #expect(try repair(kafka).hasPrefix("could not read the offsets of the group broken (Error: "))
-    #expect(kafka.state.withLock { $0.offsets["a"] } == 100)
+    let (kafka, account) = (
+      Kafka(.init(offsets: ["a": 150, "broken": 150], unreadable: ["broken"])), try FakeAccount(.running)
+    )
+    #expect(try repair(kafka, in: account).hasPrefix("could not read the offsets of the group broken (Error: "))
+    #expect(kafka.state.withLock { $0.offsets } == ["a": 100, "broken": 150])
+    kafka.state.withLock { ($0.end, $0.firstNew, $0.offsets["a"]) = (500, 100, 400) }
+    #expect(try repair(kafka, in: account) == "")
+    #expect(kafka.state.withLock { $0.offsets } == ["a": 400, "broken": 100])
   }
 
   @Test func `a table is read whatever its groups are named`() {
@@ -156,7 +223,8 @@ import Testing
       😀 1 2 3 4 5 6 7 8 9 deleted         0          4               -               -     -           -    -
       """
     let offsets = GroupOffset.all(inTables: tables, of: .consumer)
-    #expect(offsets.map(\.line) == ["consumer 2027 3 10 😀 1 2 3 4 5 6 7 8 9"])
-    #expect(offsets.compactMap { GroupOffset(line: $0.line) } == offsets)
+    #expect(
+      offsets.map { "\($0.group.name): \($0.partition) at \($0.offset)" } == ["😀 1 2 3 4 5 6 7 8 9: 2027-3 at 10"]
+    )
   }
 }

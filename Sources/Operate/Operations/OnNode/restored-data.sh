@@ -50,9 +50,6 @@ list_hanging_transactions() {
   for broker in $BROKERS; do transactions find-hanging --broker-id "$broker" --max-transaction-timeout 0 || return; done
 }
 
-# abort_transaction TOPIC PARTITION START_OFFSET: fails unless a transaction is still open at that offset.
-abort_transaction() { transactions abort "--topic=$1" --partition "$2" --start-offset "$3"; }
-
 transactions() { tool timeout 100 kafka-transactions --bootstrap-server $BOOTSTRAP "$@" < /dev/null; }
 
 # ask_groups KIND OPTION...: unlike group_tool, it keeps the two streams apart, which would otherwise mix within a line.

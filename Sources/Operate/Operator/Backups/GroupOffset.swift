@@ -1,8 +1,11 @@
 import Text
 
-struct Partition: Hashable, Sendable {
+struct Partition: Hashable, CustomStringConvertible, Codable, Sendable {
   let topic: String
   let number: Int
+
+  /// As Kafka writes it.
+  var description: String { "\(topic)-\(number)" }
 
   /// Reads the lines `TOPIC,PARTITION,OFFSET` of a tool's `--export`, which quotes a long name.
   static func offsets(inExport text: String) -> [Partition: Int] {
@@ -16,11 +19,21 @@ struct Partition: Hashable, Sendable {
   }
 }
 
+extension Partition {
+  /// Reads `TOPIC-NUMBER`.
+  init?(_ description: String) {
+    guard let dash: String.Index = description.lastIndex(of: "-"),
+      let number: Int = Int(description[dash...].dropFirst())
+    else { return nil }
+    self.init(topic: String(description[..<dash]), number: number)
+  }
+}
+
 /// The offset of the next record that a group reads from a partition.
-struct GroupOffset: Hashable, Sendable {
-  struct Group: Hashable, Sendable {
+struct GroupOffset: Hashable, Codable, Sendable {
+  struct Group: Hashable, Codable, Sendable {
     /// Each has its own tool, `kafka-KIND-groups`.
-    enum Kind: String, Sendable { case consumer, share, streams }
+    enum Kind: String, Codable, Sendable { case consumer, share, streams }
 
     let kind: Kind
     let name: String
@@ -54,23 +67,5 @@ struct GroupOffset: Hashable, Sendable {
         offset: offset
       )
     }
-  }
-
-  /// The form in which an unfinished restore saves it.
-  var line: String { "\(group.kind.rawValue) \(partition.topic) \(partition.number) \(offset) \(group.name)" }
-}
-
-extension GroupOffset {
-  init?(line: String) {
-    let words: [Substring] = line.bytewise.split(separator: " ", omittingEmptySubsequences: false)
-    guard words.count >= 5, let kind: Group.Kind = Group.Kind(rawValue: String(words[0])),
-      let number: Int = Int(words[2]),
-      let offset: Int = Int(words[3])
-    else { return nil }
-    self.init(
-      group: Group(kind: kind, name: words.dropFirst(4).joined(separator: " ")),
-      partition: Partition(topic: String(words[1]), number: number),
-      offset: offset
-    )
   }
 }

@@ -16,6 +16,8 @@ struct GroupTools {
   /// Where a partition ended before the records from a time on.
   struct End {
     let offset: Int
+    /// Where it ends now.
+    let latest: Int
     /// The options with which a tool goes there.
     let options: [String]
   }
@@ -115,12 +117,13 @@ struct GroupTools {
         guard let latest: Int = found[0][partition], let new: Int = found[1][partition],
           let misdated: Int = found[2][partition]
         else {
-          throw Failure("could not find the end of \(partition.topic)-\(partition.number). \(advice)")
+          throw Failure("could not find the end of \(partition). \(advice)")
         }
         return (
           partition,
           misdated < latest
-            ? End(offset: latest, options: targets[0]) : End(offset: min(new, latest), options: targets[1])
+            ? End(offset: latest, latest: latest, options: targets[0])
+            : End(offset: min(new, latest), latest: latest, options: targets[1])
         )
       }
     )
@@ -128,9 +131,14 @@ struct GroupTools {
 
   /// Returns the tool's error, if any.
   ///
-  /// The tool of the share groups takes no offsets, so those go to the `ends`.
-  func reset(_ group: Group, to offsets: [GroupOffset], ends: [Partition: End]) throws -> String? {
+  /// The tool of the share groups takes no offsets, so those go to the ends before `cutoff`, if these are still the offsets.
+  func reset(_ group: Group, to offsets: [GroupOffset], endingBefore cutoff: Timestamp) throws -> String? {
     guard group.kind == .share else { return try call(.reset(group, to: offsets)).toolError }
+    let ends: [Partition: End] = try ends(of: offsets.map(\.partition), before: cutoff)
+    if let hidden: GroupOffset = offsets.first(where: { ends[$0.partition]?.offset != $0.offset }) {
+      return
+        "new records hide offset \(hidden.offset) of \(hidden.partition); move the group to or before it with kafka-share-groups --reset-offsets"
+    }
     return try Dictionary(grouping: offsets.map(\.partition)) { ends[$0]?.options ?? [] }.compactMap {
       target,
       partitions in

@@ -3,28 +3,28 @@ import Operations
 import Platform
 import Text
 
-/// Aborts the transactions that a restored partition has open, but that their coordinator has ended or never seen.
+/// Aborts the transactions that a restored partition has open.
 ///
-/// Nothing else would end them, and consumers with `read_committed` would stop there (KIP-664).
+/// Consumers with `read_committed` would stop there. Nothing ends one that its coordinator has ended or never seen (KIP-664), and a
+/// partition ignores a coordinator whose snapshot has an older epoch of the producer.
 struct RestoredTransactions: Applying {
-  /// A row of `kafka-transactions find-hanging`.
   struct Transaction: Hashable {
-    let topic: String
-    let partition: Int
+    let partition: Partition
     let startOffset: Int
     /// That of its last record, in milliseconds since 1970.
     let lastTimestamp: Int
 
-    /// The columns are those of FindHangingTransactionsCommand in Kafka's TransactionsCommand.java.
-    static func all(in text: String) -> [Transaction] {
-      text.lines.map(\.words).compactMap { row in
-        guard row.count == 8, let partition: Int = Int(row[1]), let start: Int = Int(row[5]),
-          let last: Int = Int(row[6])
-        else { return nil }
-        return Transaction(topic: row[0], partition: partition, startOffset: start, lastTimestamp: last)
-      }
+    /// Reads a row of `find-hanging` or `describe-producers`, of which the second has no partition, and `None` for no transaction.
+    init?(_ row: Row, in partition: Partition?) {
+      guard let partition, let last: Int = row["LastTimestamp"].flatMap({ Int($0) }),
+        let start: Int = (row["StartOffset"] ?? row["CurrentTransactionStartOffset"]).flatMap({ Int($0) })
+      else { return nil }
+      (self.partition, startOffset, lastTimestamp) = (partition, start, last)
     }
   }
+
+  /// The cells of a table by their headings, which are those of Kafka's TransactionsCommand.java.
+  typealias Row = [String: String]
 
   let execution: Execution
   /// A time after the backup, and before the restored brokers started.
@@ -53,30 +53,71 @@ struct RestoredTransactions: Applying {
     if hanging.isEmpty { return }
     for transaction in hanging {
       console.log(
-        "Aborting the open transaction at offset \(transaction.startOffset) of \(transaction.topic)-\(transaction.partition)"
+        "Aborting the open transaction at offset \(transaction.startOffset) of \(transaction.partition)"
       )
       // It fails if a producer has ended the transaction meanwhile, so only the next listing counts.
       try context.nodes.call(.abort(transaction), on: member.instance).errorText.lines.prefix(3).forEach(console.log)
     }
     try execution.verify(advice: advice) {
-      let left: [String] = try list(on: member).map { "\($0.topic)-\($0.partition)" }
+      let left: [String] = try list(on: member).map(\.partition.description)
       return left.isEmpty ? nil : "these partitions still have an open transaction: \(left.joined(by: " "))"
     }
   }
 
   private func list(on member: Member) throws -> [Transaction] {
-    let text: String = try context.output(
-      of: .listHangingTransactions,
-      on: member,
-      orFail: "could not list the open transactions. \(advice)"
-    )
-    let all: [Transaction] = Transaction.all(in: text)
+    // Each replica reports a hanging transaction.
+    let hanging: [Transaction] = try rows(of: .listHangingTransactions, on: member).compactMap {
+      Transaction($0, in: Partition("\($0["Topic"] ?? "")-\($0["Partition"] ?? "")"))
+    }
+    let all: [Transaction] = try (hanging + knownToCoordinators(on: member)).uniqued(by: \.self)
     for later in all where later.lastTimestamp >= cutoff.milliseconds {
       console.logOnce(
-        "Warning: the transaction at offset \(later.startOffset) of \(later.topic)-\(later.partition) stays open, because it is dated after the restore. "
+        "Warning: the transaction at offset \(later.startOffset) of \(later.partition) stays open, because it is dated after the restore. "
           + "See \"End an open transaction\" in docs/by-hand.md."
       )
     }
     return all.filter { $0.lastTimestamp < cutoff.milliseconds }
+  }
+
+  /// `find-hanging` omits a partition that a coordinator still lists for the producer.
+  private func knownToCoordinators(on member: Member) throws -> [Transaction] {
+    let unfinished: [String] = try rows(of: .askTransactions(["list"]), on: member)
+      .filter { ["Ongoing", "PrepareAbort", "PrepareCommit"].contains($0["TransactionState"]) }.compactMap {
+        $0["TransactionalId"]
+      }
+    let restored: [Row] = try unfinished.flatMap {
+      try rows(of: .askTransactions(["describe", "--transactional-id=\($0)"]), on: member)
+    }
+    .filter { $0["CurrentTransactionStartTimeMs"].flatMap { Int($0) } ?? .max < cutoff.milliseconds }
+    let partitions: [Partition] = restored.flatMap { $0["TopicPartitions"]?.bytewise.split(separator: ",") ?? [] }
+      .compactMap { Partition(String($0)) }
+    guard !partitions.isEmpty else { return [] }
+    // A partition that was not restored can't be described.
+    let topics: [String] = try context.output(
+      of: .printTopicNames,
+      on: member,
+      orFail: "could not list the topics. \(advice)"
+    ).lines
+    return try partitions.uniqued(by: \.self).filter { topics.contains($0.topic) }.flatMap { partition in
+      try rows(
+        of: .askTransactions(["describe-producers", "--topic=\(partition.topic)", "--partition=\(partition.number)"]),
+        on: member
+      )
+      .filter { producer in restored.contains { $0["ProducerId"] == producer["ProducerId"] } }
+      .compactMap { Transaction($0, in: partition) }
+    }
+  }
+
+  /// The tool pads each cell, and ends it with a tab.
+  private func rows(of function: NodeFunction, on member: Member) throws -> [Row] {
+    let text: String = try context.output(
+      of: function,
+      on: member,
+      orFail: "could not list the open transactions. \(advice)"
+    )
+    let table: [[String]] = text.lines.map {
+      $0.bytewise.split(separator: "\t").map { String($0.reversed().drop { $0 == " " }.reversed()) }
+    }.filter { $0.count > 1 }
+    return table.dropFirst().map { Row(zip(table[0], $0)) { first, _ in first } }
   }
 }

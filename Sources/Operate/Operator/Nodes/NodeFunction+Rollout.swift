@@ -20,6 +20,11 @@ extension NodeFunction {
   static let createFileKey: Self = Self(words: ["create_file_key"])
   static func receiveFile(named name: String, encoded: String) -> Self { Self(words: ["receive_file", name, encoded]) }
 
+  /// This function, after another that calls its remaining arguments, which saves a request.
+  func following(_ first: Self) -> Self {
+    Self(words: first.words + words, seconds: seconds, yieldsToPatience: yieldsToPatience)
+  }
+
   /// Installs the received files, and applies them with a function.
   ///
   /// If that fails, it restores the old files.
@@ -92,11 +97,17 @@ extension NodeFunction {
   /// Prints the topics that have partitions on the data volume, but that the cluster doesn't list.
   static let listLostTopics: Self = Self(words: ["list_lost_topics"])
 
-  /// Prints the rows of `RestoredTransactions.Transaction`.
+  /// Prints a table of `kafka-transactions find-hanging` for each broker.
   static let listHangingTransactions: Self = Self(words: ["list_hanging_transactions"], seconds: 1_800)
 
+  static func askTransactions(_ arguments: [String]) -> Self { Self(words: ["transactions"] + arguments) }
+
+  /// Fails unless a transaction is still open at that offset.
   static func abort(_ transaction: RestoredTransactions.Transaction) -> Self {
-    Self(words: ["abort_transaction", transaction.topic, "\(transaction.partition)", "\(transaction.startOffset)"])
+    askTransactions([
+      "abort", "--topic=\(transaction.partition.topic)", "--partition=\(transaction.partition.number)",
+      "--start-offset=\(transaction.startOffset)",
+    ])
   }
 
   /// Runs the tool of a kind of group.

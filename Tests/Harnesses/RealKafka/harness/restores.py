@@ -143,13 +143,14 @@ def restore_stale_voter(lab: Lab) -> None:
 
 @small_scenario("restore-clients", "after a `restore` under a consumer and a transactional producer, each new record is read")
 def restore_clients(lab: Lab) -> None:
-    """The records are in the oldest snapshot. The newest has later offsets, and a coordinator that has ended the open transaction."""
+    """The records are in the oldest snapshot. The newest has later offsets, and a coordinator that has ended one of two open transactions."""
     user = SmallCluster(lab, "--asg", "broker")
     old, server = nodes(lab), lab.profile.bootstrap
     # Running brokers expect 50 partitions of both internal topics.
-    for topic, replicas in (("payments", "1"), ("bills", "1"), ("__transaction_state", ",".join("3" * 50)), ("__consumer_offsets", ",".join("3" * 50))):
+    for topic, replicas in (("payments", "1"), ("refunds", "1"), ("bills", "1"), ("__transaction_state", ",".join("3" * 50)), ("__consumer_offsets", ",".join("3" * 50))):
         user.on_node(old[0], f"kafka-node tool kafka-topics --create --topic {topic} --replica-assignment {replicas} --config min.insync.replicas=1")
     user.kafka(server, "write", "payments", 0, "open")
+    user.kafka(server, "write", "refunds", 0, "ongoing")
     user.kafka(server, "write", "bills", 0, "plain")
     user.kafka(server, "read", "bills", "behind", 100)
     for machine in old[:-1]:
@@ -172,7 +173,8 @@ def restore_clients(lab: Lab) -> None:
     user.kafka(server, "write", "bills", 0, "plain", "committed")
     with user.followed():
         expect_match(user.shell(command), "^Restored the cluster", "the second restore")
-    user.kafka(server, "write", "payments", 0, "committed")
-    expect(len(user.kafka(server, "read", "payments")), 900, "the records behind the open transaction")
+    for topic in "payments", "refunds":
+        user.kafka(server, "write", topic, 0, "committed")
+        expect(len(user.kafka(server, "read", topic)), 900, f"the records behind the open transaction of {topic}")
     expect({group: len(user.kafka(server, "read", "bills", group)) for group in ("billing", "active", "behind")},
            {"billing": 1800, "active": 1800, "behind": 2600}, "the records that each group reads afterwards")
