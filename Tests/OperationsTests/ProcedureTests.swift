@@ -98,7 +98,7 @@ extension ClusterScriptTests {
       draw --set nodes.count=1 --set 'nodes.zones=[ap-northeast-2a]'
       cluster launch > /dev/null
       for brokers in 1 3 3; do draw; seq $brokers > lab/brokers; cluster roll --yes > /dev/null; done
-      [ "$(grep -c 'Broker 1 still lacks a fix.*When the last stage of the current change is done' lab/said)" -ge 1 ]
+      [ "$(grep -c 'Broker 1 still lacks a fix' lab/said)" = 0 ]
       mv output/shop lost
       manual recover repeat-growth
       diff -r -x cluster.json -x cluster.sh -x launched-in -x iam lost output/shop

@@ -42,7 +42,7 @@ import Testing
         All brokers are up to date.
         1
         1
-        Broker 1 still needs a new instance. Everything else is up to date.
+        All brokers are up to date.
         3
         1
         min.insync.replicas=1

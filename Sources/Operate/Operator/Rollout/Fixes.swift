@@ -1,5 +1,6 @@
 import AWS
 import Operations
+import State
 import Text
 
 /// Decides whether a roll may replace an instance only because it lacks a fix that protects data.
@@ -9,8 +10,9 @@ struct Fixes: Situated {
 
   /// Why it may not, and what to do instead.
   func obstacle(toReplacing member: Member, of broker: Int) throws -> String? {
-    // A pinned protocol version is raised in a second stage.
-    if !records.hasReached(.done) || cluster.lifecycle.isBetweenStages || cluster.isUpgradingWithPinnedProtocol {
+    // A growth updates the first broker only after the others have its data. A pinned protocol version is raised in a second stage.
+    let isInStage: Bool = !records.hasReached(.done) && cluster.stage?.name != StageKind.addNodes.rawValue
+    if isInStage || cluster.lifecycle.isBetweenStages || cluster.isUpgradingWithPinnedProtocol {
       return "When the last stage of the current change is done, run \(script) roll again."
     }
     if try changesAddress(of: broker) {
