@@ -39,6 +39,7 @@ extension ClusterScriptTests {
       echo 2 > lab/down
       launched '10 minutes' | named booting
       launched '2 hours' | named down
+      fails cluster replace 2 --yes < /dev/null; instances | diff - new
       fault 'ssm send-command*' 'An error occurred (ThrottlingException)'; launched '2 hours' | named unreachable; rm lab/fail
       : > lab/down
       sed -i 's/^replacing 2 20../replacing 2 2020/' output/shop/launched-in; launched '10 minutes' | named expired

@@ -57,6 +57,9 @@ struct ReplaceCommand: ChangingCommand {
         try giveBlankVolume(with: deployer, in: execution)
       }
       if isResuming {
+        // A fixed address is free only then.
+        let terminating: [ID<Instance>] = execution.inventory.terminating.filter { interrupted?.replaces($0) == true }
+        if !terminating.isEmpty { try execution.waitForTermination(of: terminating) }
         try replacement.start(broker, isInGroup: member?.group != nil || interrupted?.isInGroup == true, advice: advice)
       } else if member != nil || hasVolume && execution.inventory.members(of: broker).isEmpty {
         try replacement.run(for: broker, adviceAfterwards: advice)

@@ -7,7 +7,7 @@ import Text
 struct InterruptedReplacement: Planning {
   /// After this time, `replace` starts a new replacement.
   private static let maxHours: Int = 24
-  /// A new instance whose broker is down after this time is replaced in turn.
+  /// A new instance whose broker is down after this time can be replaced in turn.
   ///
   /// A wait takes longer to time out.
   private static let bootMinutes: Int = 30
@@ -37,14 +37,22 @@ struct InterruptedReplacement: Planning {
     draft.remember([.replacement(of: broker, attempt)])
   }
 
+  func replaces(_ instance: ID<Instance>) -> Bool { attempts.contains { $0.instance == "\(instance)" } }
+
   /// Whether the broker has got this instance since, and can keep it.
   func planKeeping(_ member: Member) throws -> Bool {
-    guard !attempts.contains(where: { $0.instance == "\(member.id)" }), let volume: EBSVolume = try volume(of: broker),
+    guard !replaces(member.id), let volume: EBSVolume = try volume(of: broker),
       member.disk == nil || member.disk == volume.id
     else { return false }
     let age: Int = Timestamp(now: context.effects.clock.now).minutes(since: member.instance.launchTime)
-    if age >= Self.bootMinutes, try isKnownToBeDown() {
-      draft.plan.note("Broker \(broker) is still down on its new instance \(member.id), after \(age) minutes.")
+    // The old instance can hold the volume for hours, while the new one only waits.
+    let isWaiting: Bool = volume.instance.map { $0 != member.id } == true
+    if age >= Self.bootMinutes, !isWaiting, try isKnownToBeDown() {
+      draft.plan.note(
+        "Broker \(broker) is still down on its new instance \(member.id), after \(age) minutes. It may be recovering its logs. To wait for it, "
+          + "answer no, and run \(script) launch."
+      )
+      draft.plan.ask("Terminate the new instance \(member.id) too?", answeredBy: nil)
       return false
     }
     draft.plan.add(
