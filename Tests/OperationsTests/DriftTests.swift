@@ -1,3 +1,4 @@
+import Foundation
 import TestSupport
 import Testing
 
@@ -51,5 +52,49 @@ import Testing
       "backup: {days: 7}"
     )
     outcome.expectResults(["unnoticed": "", "after the roll": ""])
+  }
+
+  /// These exclude some of the other keys, or need a secured cluster.
+  @Test(arguments: [
+    ("", "data.volume.type=io2 data.volume.iops=4000"),
+    ("security: {users: {orders: [{topic: orders}]}}", "security.users.billing=[{\"topic\":\"bills\"}]"),
+  ])
+  func `a key of another kind of cluster converges too`(profile: String, edits: String) throws {
+    let outcome = try ClusterScriptTests().runLaunched(
+      """
+      cluster roll > /dev/null
+      draw \(edits.split(separator: " ").map { "--set '\($0)'" }.joined(separator: " "))
+      fails cluster roll --check > /dev/null
+      cluster roll --yes > /dev/null
+      cluster roll --check --json > plan.json || named 'after the roll' < plan.json
+      """,
+      "cloudformation",
+      profile
+    )
+    outcome.expectResults(["after the roll": ""])
+  }
+
+  /// `shell: bash` is `bash -eo pipefail` ("Workflow syntax for GitHub Actions").
+  @Test func `the manual's deploy job applies a change, and pushes only the history`() throws {
+    let outcome = try ClusterScriptTests().runLaunched(
+      #"""
+      draw --set instance.type=m5.xlarge
+      git init -q --bare origin
+      git init -q -b main . && git add output && git -c user.name=test -c user.email=test@example.com commit -qm files
+      git remote add origin "$PWD/origin" && git push -qu origin main
+      touch output/shop/terraform.tfstate
+      echo '# An earlier entry' >> output/shop/launched-in
+      instances > old
+      /usr/bin/python3 -c '
+      import sys, yaml
+      steps = yaml.safe_load(sys.stdin.read().split("name=workflow")[1].split("```")[0].replace("orders", "shop"))["jobs"]["deploy"]["steps"]
+      print(*(step["run"] for step in steps if "run" in step and "env" not in step), sep="\0", end="\0")' \
+        < '\#(Scratch.checkout.path)/docs/paste.md' > steps
+      while read -rd '' step; do bash -eo pipefail -c "$step" >&2 < /dev/null; done < steps
+      instances | comm -12 - old | named 'old instances'
+      git -C origin show --name-only --format= main | named pushed
+      """#
+    )
+    outcome.expectResults(["old instances": "", "pushed": "output/shop/launched-in"])
   }
 }
