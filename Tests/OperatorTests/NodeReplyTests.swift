@@ -10,8 +10,10 @@ import Testing
 
 /// What travels between the operator and a node, which may be compromised.
 @Suite(.waiting) struct NodeReplyTests {
-  @Test(arguments: ["Pending", "Cancelled"])
-  func `a node that a shared command doesn't reach gets its own`(status: String) throws {
+  @Test(arguments: ["Pending", "TimedOut", "Cancelled"])
+  func `a node that a shared command doesn't reach gets its own, unless somebody has cancelled it`(status: String)
+    throws
+  {
     let machine = FakeMachine { request in
       switch request.operation {
       case "send-command": try .json(["Command": ["CommandId": request.arguments[4] == "i-2" ? "shared" : "own"]])
@@ -31,7 +33,10 @@ import Testing
     )
     let errors = try agent.run("true", on: [ID("i-1"), ID("i-2")], seconds: 600).map(\.errorText)
     // The second has answered, although with nothing.
-    #expect(errors == ["the command did not finish: TimedOut\n", "the node's reply is incomplete\n"])
+    let ofOwn = ["the command did not finish: TimedOut\n", "the node's reply is incomplete\n"]
+    #expect(
+      errors == (status == "Cancelled" ? Array(repeating: "the command did not finish: Cancelled\n", count: 2) : ofOwn)
+    )
   }
   private let scratch: Scratch
 

@@ -10,6 +10,7 @@ package struct CommandInvocation: Decodable, Sendable {
 
   package var isFinished: Bool { !["Pending", "InProgress", "Delayed", "Cancelling"].contains(status) }
   package var isSuccess: Bool { status == "Success" }
+  package var isCancelled: Bool { status == "Cancelled" }
   package var isRunning: Bool { status == "InProgress" }
 }
 

@@ -118,15 +118,21 @@ final class Context: Sendable {
     return result.isSuccess ? result.outputText.withoutFinalLineBreaks : nil
   }
 
-  /// Calls a function on all these nodes at the same time.
+  /// Calls a function on these nodes at the same time, exactly once on each.
   @discardableResult
   func call(_ function: NodeFunction, on members: [Member]) throws -> [ProcessResult] {
+    try nodes.prepare(members.map(\.instance))
+    return try members.concurrentMap { [nodes] in try nodes.call(function, on: $0.instance) }
+  }
+
+  /// Calls a function that changes nothing on all these nodes, with one request.
+  func ask(_ function: NodeFunction, on members: [Member]) throws -> [ProcessResult] {
     try nodes.call(members.map { ($0.instance, [function]) }).map { $0[0] }
   }
 
-  /// Like `output(of:on:orFail:)`, for all these nodes at the same time.
+  /// Like `output(of:on:orFail:)`, for a function that changes nothing.
   func outputs(of function: NodeFunction, on members: [Member], orFail message: (Member) -> String) throws -> [String] {
-    try zip(members, call(function, on: members)).map { try output(in: $1, orFail: message($0)) }
+    try zip(members, ask(function, on: members)).map { try output(in: $1, orFail: message($0)) }
   }
 
   /// Calls a function on a node, and prints all that it prints.

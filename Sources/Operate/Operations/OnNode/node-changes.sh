@@ -42,12 +42,11 @@ pull_missing_image() {
 # Prints the certificate of a new key, with which receive_file decrypts one file.
 create_file_key() { umask 077 && openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=node -keyout /run/kafka-node.seal 2> /dev/null; }
 
-# receive_file NAME DATA: decrypts a file with the key of this transfer, and saves it as NAME.new.
+# receive_file NAME DATA [FUNCTION ARGUMENT...]: decrypts a file with the key of this transfer, saves it as NAME.new, and calls the function.
 receive_file() {
   local file=/etc/kafka-node/$1
-  umask 077
-  base64 -d <<< "$2" | openssl smime -decrypt -inform DER -inkey /run/kafka-node.seal | gzip -d > "$file.part" &&
-    mv "$file.part" "$file.new" && rm /run/kafka-node.seal
+  (umask 077 && base64 -d <<< "$2" | openssl smime -decrypt -inform DER -inkey /run/kafka-node.seal | gzip -d > "$file.part") &&
+    mv "$file.part" "$file.new" && rm /run/kafka-node.seal && "${@:3}"
 }
 
 # install_files NAMES FUNCTION ARGUMENT...: installs these *.new files, then calls FUNCTION to apply them. If that fails, restores the old files and

@@ -241,7 +241,7 @@ final class Restoration: Applying {
       return "broker \(broker) has no running instance"
     }
     let members: [Member] = voters.compactMap(inventory.runningMember)
-    return zip(voters, try context.call(.checkOwnVoter, on: members)).firstResult { broker, result in
+    return zip(voters, try context.ask(.checkOwnVoter, on: members)).firstResult { broker, result in
       let problem: String? =
         result.isSuccess ? result.outputText.lines.first : "its node is unreachable: \(result.errorText.lastLine)"
       return problem.map { "broker \(broker): \($0)" }

@@ -14,10 +14,16 @@ struct Successors: Planning {
     let (nodes, members): ([ClusterDescription.Node], [Member]) = (
       cluster.nodes(of: brokers), inventory.members(ofAny: brokers)
     )
+    if !nodes.isEmpty {
+      try draft.readAhead([
+        { try $0.checkGroupsReplace(members) }, { try $0.checkCanTerminate(members) }, { try $0.checkCanLaunch(nodes) },
+        { try AccountChecks.run(for: nodes, in: $0) },
+      ])
+    }
     try checkGroupsReplace(members)
     try checkCanTerminate(members)
     try checkPublicAddresses(of: nodes)
-    try checkCanLaunch(nodes)
+    try draft.checkCanLaunch(nodes)
     try AccountChecks.run(for: nodes, in: draft)
     try provisioner.findNetwork(in: draft)
     guard let problem: String = try nodesWithOwnTemplate(among: brokers).firstResult(of: problem(withTemplateOf:))
@@ -28,29 +34,6 @@ struct Successors: Planning {
       "\(problem), so nothing was changed. If the Auto Scaling group or its launch template is your own, update it yourself. "
         + "\(script) launch --no-wait deploys the rendered launch templates."
     )
-  }
-
-  /// Fails only on an invalid value: an IAM policy may deny the dry run because it omits other launch settings.
-  private func checkCanLaunch(_ nodes: [ClusterDescription.Node]) throws {
-    let objections: [AWSError?] = try nodes.concurrentMap(limit: 4) { [context, inventory] node in
-      let current: Instance? = inventory.members(of: node.broker).map(\.instance).first { $0.zone == node.zone }
-      return try context.aws.objection(
-        toImage: context.resolve(image: context.files.image(of: node)),
-        type: context.files.instanceType(of: node),
-        subnet: node.subnet.map(ID.init) ?? current?.subnet
-      )
-    }
-    for case (let node, let error?) in zip(nodes, objections) {
-      if error.has(anyOf: "(InvalidAMIID", "(InvalidSubnetID", "(InvalidParameterValue)", "(Unsupported)") {
-        throw Failure(
-          "EC2 would reject the new instance of broker \(node.broker). Fix the profile and render again. \(error.message)"
-        )
-      }
-      console.logOnce("Note: skipped the dry run of the new instances. \(error.message)")
-      draft.plan.note(
-        "EC2 did not confirm that new instances can be launched. If they cannot, a terminated broker stays down."
-      )
-    }
   }
 
   /// Compares the instance with the deployed launch template.
@@ -127,6 +110,31 @@ struct Successors: Planning {
         console.log(Console.message(of: error))
         console.log("Warning: could not check the boot code in the launch template of broker \(node.broker).")
       }
+    }
+  }
+}
+
+extension Draft {
+  /// Fails only on an invalid value: an IAM policy may deny the dry run because it omits other launch settings.
+  fileprivate func checkCanLaunch(_ nodes: [ClusterDescription.Node]) throws {
+    let objections: [AWSError?] = try nodes.concurrentMap(limit: 4) { [context, inventory] node in
+      let current: Instance? = inventory.members(of: node.broker).map(\.instance).first { $0.zone == node.zone }
+      return try context.aws.objection(
+        toImage: context.resolve(image: context.files.image(of: node)),
+        type: context.files.instanceType(of: node),
+        subnet: node.subnet.map(ID.init) ?? current?.subnet
+      )
+    }
+    for case (let node, let error?) in zip(nodes, objections) {
+      if error.has(anyOf: "(InvalidAMIID", "(InvalidSubnetID", "(InvalidParameterValue)", "(Unsupported)") {
+        throw Failure(
+          "EC2 would reject the new instance of broker \(node.broker). Fix the profile and render again. \(error.message)"
+        )
+      }
+      console.logOnce("Note: skipped the dry run of the new instances. \(error.message)")
+      plan.note(
+        "EC2 did not confirm that new instances can be launched. If they cannot, a terminated broker stays down."
+      )
     }
   }
 }

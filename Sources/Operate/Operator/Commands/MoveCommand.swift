@@ -11,13 +11,10 @@ struct MoveCommand: ChangingCommand {
 
   func plan(in draft: Draft) throws -> Work {
     let (context, list): (Context, String) = (draft.context, brokers.joined(by: ","))
-    for broker in brokers {
-      let member: Member = try draft.member(of: broker)
-      let usage: String = try context.output(
-        of: .printVolumeUsage,
-        on: member,
-        orFail: "could not reach broker \(broker). \(context.usualAdvice)"
-      )
+    let usages: [String] = try context.outputs(of: .printVolumeUsage, on: brokers.map(draft.member)) {
+      "could not reach broker \($0.brokerName). \(context.usualAdvice)"
+    }
+    for (broker, usage) in zip(brokers, usages) {
       if Int(usage.prefix(before: "%")) ?? 0 >= Self.maxUsage {
         throw Failure(
           "the data volume of broker \(broker) is \(usage) full, and a reassignment needs free space. Increase data.volume.size, render, and run \(context.script) launch."

@@ -23,6 +23,7 @@ struct PrepareCommand: Command {
 
   private func prepare(in draft: Draft) throws {
     let context: Context = draft.context
+    try draft.readAhead(Deployer(in: draft).readings + Draft.userData(of: draft.inventory.members))
     let untagged: [UntaggedInstance] = try UntaggedSearch(context: context, inventory: draft.inventory).run()
     let group: SecurityGroupChanges? = try SecurityGroupChanges(in: draft)
     let review: PasteReview = try PasteReview(of: draft.situation, untagged: untagged, securityGroup: group?.id)

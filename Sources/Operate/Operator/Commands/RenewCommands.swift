@@ -13,16 +13,16 @@ struct RenewCommand: ChangingCommand {
     }
 
     return { execution in
+      try context.nodes.prepare(execution.inventory.members(ofAny: brokers).map(\.instance))
       for broker in brokers {
         context.console.log("Broker \(broker): renewing its certificates")
         try execution.run(step: "renew", on: broker)
       }
       try execution.verify {
-        try brokers.first {
-          try !context.nodes.call(.areCertificatesFresh, on: execution.member(of: $0).instance).isSuccess
-        }.map {
-          "broker \($0) has not confirmed new certificates. If the CA expires within a year, run \(context.script) renew --authority"
-        }
+        try zip(brokers, context.ask(.areCertificatesFresh, on: brokers.map(execution.member))).first { !$1.isSuccess }
+          .map { broker, _ in
+            "broker \(broker) has not confirmed new certificates. If the CA expires within a year, run \(context.script) renew --authority"
+          }
       }
       context.console.print("Renewed the certificates of all brokers.")
     }

@@ -95,7 +95,7 @@ struct AgentTransport: Sendable {
       let invocation: CommandInvocation? = try aws.invocation(id, on: instance)
       if let invocation, invocation.isFinished {
         if invocation.isSuccess { return invocation.standardOutputContent?.lines.first ?? "" }
-        if isShared { return nil }
+        if isShared && !invocation.isCancelled { return nil }
         throw NoAnswer(reason: "the command did not finish: \(invocation.status)")
       }
       let elapsed: Double = effects.clock.now - start

@@ -18,7 +18,9 @@ protocol NodeAccess: Sendable {
   /// Runs the functions of all these nodes with as few requests as it can, and returns a result for each function of each node.
   ///
   /// The nodes work at the same time. On each, a function runs even if the one before it has failed, and all share the longest time limit.
+  /// A function may run twice, so it must change nothing.
   func call(_ batches: [NodeBatch]) throws -> [[ProcessResult]]
+
   /// Runs a shell command, for at most `seconds` if they are given.
   ///
   /// With `isLive`, its output may go straight to the terminal, instead of into the result.

@@ -57,9 +57,12 @@ struct BrokerRoll: Applying {
     var files: [(name: String, text: String)] =
       update.action == .restart ? [("docker-compose.yml", update.composeFile.text)] : []
     if update.changesACLs, let acls: String = context.files.acls { files.append(("acls", acls)) }
-    for (name, text) in files { try send(text, as: name, to: member) }
+    for (name, text) in files.dropLast() {
+      try context.output(of: transfer(of: text, as: name, to: member), on: member)
+    }
+    let installation: NodeFunction = .installFiles(named: files.map(\.name), applyingWith: function)
     try context.relay(
-      .installFiles(named: files.map(\.name), applyingWith: function),
+      files.last.map { installation.following(try transfer(of: $0.text, as: $0.name, to: member)) } ?? installation,
       on: member,
       orFail:
         "the update of broker \(broker) failed, so the roll stopped. Fix the error shown above, render, and run \(script) roll again."
@@ -67,7 +70,7 @@ struct BrokerRoll: Applying {
   }
 
   /// Systems Manager stores commands, so the file is encrypted with a one-time public key from the node.
-  private func send(_ text: String, as name: String, to member: Member) throws {
+  private func transfer(of text: String, as name: String, to member: Member) throws -> NodeFunction {
     let certificate: String = try context.output(
       of: .createFileKey,
       on: member,
@@ -78,7 +81,7 @@ struct BrokerRoll: Applying {
       ["smime", "-encrypt", "-aes256", "-binary", "-outform", "DER", context.save("\(certificate)\n", as: "node.pem")],
       input: context.effects.output(of: "gzip", ["-n"], input: text.asUnixFile)
     )
-    try context.output(of: .receiveFile(named: name, encoded: base64(encrypted)), on: member)
+    return .receiveFile(named: name, encoded: base64(encrypted))
   }
 
   /// What to do if the roll stops at this broker.
