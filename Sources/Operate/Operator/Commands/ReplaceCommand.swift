@@ -52,7 +52,7 @@ struct ReplaceCommand: ChangingCommand {
       let advice: String = execution.context.usualAdvice
       let replacement: Replacement = Replacement(execution: execution, launcher: deployer.provisioner.launcher)
       if hasVolume {
-        try Revocation.saveGrants(in: execution)
+        try Revocation.saveGrants(of: [broker], in: execution)
       } else {
         try giveBlankVolume(with: deployer, in: execution)
       }

@@ -47,10 +47,13 @@ struct Revocation {
     return commands.first { $0.bytewise.contains(end) }.map { String($0.prefix(before: end)) } ?? ""
   }
 
-  /// Must precede whatever can replace an instance or its list of ACLs.
-  static func saveGrants(in execution: Execution) throws {
+  /// Must precede whatever can replace the instances of these brokers, by default all, or their lists of ACLs.
+  static func saveGrants(of brokers: [Int]? = nil, in execution: Execution) throws {
     guard execution.cluster.isSecured else { return }
-    try execution.context.call(.recordGrants, on: execution.inventory.runningBrokers)
+    try execution.context.call(
+      .recordGrants,
+      on: brokers?.compactMap(execution.inventory.runningMember) ?? execution.inventory.runningBrokers
+    )
   }
 
   func apply(in execution: Execution) throws {
