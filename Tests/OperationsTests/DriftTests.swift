@@ -35,8 +35,6 @@ import Testing
       set -f
       aws ec2 create-key-pair --key-name mine > /dev/null
       check() { cluster roll --check --json > plan.json; }
-      # The local API gives the volumes of a launch template no IOPS or throughput.
-      cluster roll > /dev/null
       check
       cp -a output launched
       for edit in \(singly.joined(separator: " ")); do
@@ -62,7 +60,6 @@ import Testing
   func `a key of another kind of cluster converges too`(profile: String, edits: String) throws {
     let outcome = try ClusterScriptTests().runLaunched(
       """
-      cluster roll > /dev/null
       draw \(edits.split(separator: " ").map { "--set '\($0)'" }.joined(separator: " "))
       fails cluster roll --check > /dev/null
       cluster roll --yes > /dev/null

@@ -97,8 +97,7 @@ extension ClusterScriptTests {
       echo BROKER_ID=1 >> lab/node/node.env
       draw --set nodes.count=1 --set 'nodes.zones=[ap-northeast-2a]'
       cluster launch > /dev/null
-      for brokers in 1 3 3; do draw; seq $brokers > lab/brokers; cluster roll --yes > /dev/null; done
-      [ "$(grep -c 'Broker 1 still lacks a fix' lab/said)" = 0 ]
+      for brokers in 1 3 3; do draw; seq $brokers > lab/brokers; cluster roll --yes > /dev/null; cluster roll --check > /dev/null; done
       mv output/shop lost
       manual recover repeat-growth
       diff -r -x cluster.json -x cluster.sh -x launched-in -x iam lost output/shop

@@ -18,6 +18,7 @@ def install() -> None:
     tag_keys()
     report_delete_on_termination()
     name_root_device()
+    give_baseline_throughput()
     keep_security_group_ids()
     reject_removed_role()
     prefix_zone_ids()
@@ -345,6 +346,21 @@ def name_root_device() -> None:
         add(self, size, device_path, *arguments, **options)
 
     Instance.add_block_device = added
+
+
+def give_baseline_throughput() -> None:
+    """A gp3 volume has 125 MiB/s by default (EC2 API reference, CreateVolume); in moto, that of a launch template has none."""
+    from moto.ec2.models.elastic_block_store import EBSBackend
+
+    create = EBSBackend.create_volume
+
+    def created(self, *arguments, **options):
+        volume = create(self, *arguments, **options)
+        if volume.volume_type == "gp3":
+            volume.throughput = volume.throughput or 125
+        return volume
+
+    EBSBackend.create_volume = created
 
 
 def keep_security_group_ids():
