@@ -64,32 +64,48 @@ struct StartOrder {
   private func giveVolumes(to brokers: [Int], in execution: Execution) throws -> String? {
     func waiting() -> [Int] { brokers.filter { holder(of: $0, in: execution.inventory) == nil } }
     if waiting().isEmpty { return nil }
-    let problems: [String] = try waiting().compactMap { try giveVolume(to: $0, in: execution) }
+    // A broker's copy of the metadata can be ahead of the restored quorum, which then reuses its offsets.
+    let copies: [Int] = execution.cluster.lifecycle.metadataCopies
+    let members: [Member] = waiting().filter(copies.contains).flatMap { candidates(for: $0, in: execution.inventory) }
+      .uniqued(by: \.id)
+    let unready: [ID<Instance>: ProcessResult] = Dictionary(
+      uniqueKeysWithValues: zip(
+        members.map(\.id),
+        try execution.context.call(.discardMetadata(of: copies), on: members)
+      )
+    ).filter { !$0.value.isSuccess }
+    let problems: [String] = try waiting().compactMap {
+      try giveVolume(to: $0, unless: copies.contains($0) ? unready : [:], in: execution)
+    }
     try execution.reload()
     return waiting().isEmpty
       ? nil : problems.last ?? "broker \(waiting().joined(by: ", ")) has not attached its restored volume yet"
   }
 
-  private func giveVolume(to broker: Int, in execution: Execution) throws -> String? {
-    let (inventory, cluster): (Inventory, ClusterDescription) = (execution.inventory, execution.cluster)
-    guard
-      let volume: EBSVolume = inventory.dataVolumes(of: broker).first(where: {
-        inventory.view.orderedVolumes.contains($0.id)
-      })
-    else { return "EC2 does not list the restored volume of broker \(broker)" }
-    // If only volumes identify the brokers, any instance in the zone can claim it.
-    let candidates: [Member] = inventory.running.filter {
-      $0.disk == nil && $0.broker ?? broker == broker && $0.instance.zone == volume.zone && !stale.contains($0.id)
+  private func volume(of broker: Int, in inventory: Inventory) -> EBSVolume? {
+    inventory.dataVolumes(of: broker).first { inventory.view.orderedVolumes.contains($0.id) }
+  }
+
+  /// If only volumes identify the brokers, any instance in the zone can claim the broker's.
+  private func candidates(for broker: Int, in inventory: Inventory) -> [Member] {
+    let zone: String? = volume(of: broker, in: inventory)?.zone
+    return inventory.running.filter {
+      $0.disk == nil && $0.broker ?? broker == broker && $0.instance.zone == zone && !stale.contains($0.id)
     }
+  }
+
+  private func giveVolume(to broker: Int, unless unready: [ID<Instance>: ProcessResult], in execution: Execution) throws
+    -> String?
+  {
+    let (inventory, cluster): (Inventory, ClusterDescription) = (execution.inventory, execution.cluster)
+    guard let volume: EBSVolume = volume(of: broker, in: inventory) else {
+      return "EC2 does not list the restored volume of broker \(broker)"
+    }
+    let candidates: [Member] = candidates(for: broker, in: inventory)
     if candidates.isEmpty { return "broker \(broker) has no running instance in \(volume.zone) yet" }
-    // A broker's copy of the metadata can be ahead of the restored quorum, which then reuses its offsets.
-    for member in candidates where cluster.lifecycle.metadataCopies.contains(broker) {
-      let result: ProcessResult = try execution.context.nodes.call(
-        .discardMetadata(of: cluster.lifecycle.metadataCopies),
-        on: member.instance
-      )
-      guard result.isSuccess else {
-        return "\(member.id) is not ready for the volume of broker \(broker): \(result.errorText.lastLine)"
+    for member in candidates {
+      if let failure: ProcessResult = unready[member.id] {
+        return "\(member.id) is not ready for the volume of broker \(broker): \(failure.errorText.lastLine)"
       }
     }
     if volume.taggedBroker == nil {
