@@ -22,7 +22,7 @@ struct Partition: Hashable, CustomStringConvertible, Codable, Sendable {
 extension Partition {
   /// Reads `TOPIC-NUMBER`.
   init?(_ description: String) {
-    guard let dash: String.Index = description.lastIndex(of: "-"),
+    guard let dash: String.Index = description.utf8.lastIndex(of: UInt8(ascii: "-")),
       let number: Int = Int(description[dash...].dropFirst())
     else { return nil }
     self.init(topic: String(description[..<dash]), number: number)
