@@ -32,22 +32,22 @@ render: plain ## render the shipped profiles into output/; NOT_LAUNCHED=1 passes
 
 # The linters use the core that the build leaves idle while it links or compiles a single module.
 # PROGRAM: the executable that the tests run. The default is the debug build. AS_ROOT=1: run the tests under sudo.
-test: ## run the linters and all tests except those in Tests/slow-suites.txt
+test: ## run the linters and all tests except those in Tests/Slow
 	rm -f $(times)
 	Scripts/timed $(times) packages Scripts/install-packages test
-	$(MAKE) --no-print-directory --jobs=2 timed-test-tools timed-lint timed-test-build
-	Scripts/timed $(times) tests Scripts/run-tests --skip-build --fast
+	FAST_TESTS_ONLY=1 $(MAKE) --no-print-directory --jobs=2 timed-test-tools timed-lint timed-test-build
+	Scripts/timed $(times) tests Scripts/run-tests --skip-build
 	@cat $(times)
 
 timed-%:
 	@Scripts/timed $(times) $* $(MAKE) --no-print-directory $*
 
 # SKIP: a pattern of tests to leave out.
-slow-test: test-build test-tools $(cached-runtime) ## run the tests in Tests/slow-suites.txt
+slow-test: plain test-tools $(cached-runtime) ## run the tests in Tests/Slow
 	Scripts/install-packages slow-test
 	Scripts/install-python-tools aws
 	Scripts/fetch-cp-all-in-one $(plain) || echo "Could not fetch Confluent's compose files, so their tests are skipped."
-	Scripts/run-tests --skip-build --slow $(if $(SKIP),--skip '$(SKIP)')
+	Scripts/run-tests --slow $(if $(SKIP),--skip '$(SKIP)')
 
 test-all: test slow-test ## run both
 
@@ -120,7 +120,7 @@ plain: ## build the debug executable
 test-tools: ## unpack the programs that the tests need, and that should not be installed, into .build/tools
 	Scripts/unpack-tools cloud-init e2fsprogs fish procps prometheus xfsprogs compose
 
-test-build: ## build the debug executable and the tests
+test-build: ## build the debug executable and the tests; FAST_TESTS_ONLY=1 leaves out Tests/Slow
 	Scripts/install-packages build
 	Scripts/build --build-tests
 
@@ -152,16 +152,15 @@ format: ## format the Swift sources
 schema: plain ## regenerate docs/profile.schema.json
 	$(plain) schema > docs/profile.schema.json
 
-# findings.txt collects the diagnostics that the tests of four modules compare; the skipped suites compare none, and start other
-# programs.
-goldens: test-build ## regenerate Tests/Goldens and the tables in docs/findings.md, docs/node.md and docs/profile.md
+# findings.txt collects the diagnostics that the tests of four modules compare.
+goldens: plain ## regenerate Tests/Goldens and the tables in docs/findings.md, docs/node.md and docs/profile.md
 	rm -f Tests/Goldens/findings.txt
-	RENEW_GOLDENS=1 Scripts/run-tests --skip-build --skip 'ConfluentFileTests|DockerComposeTests|ReleaseParserTests' \
+	RENEW_GOLDENS=1 FAST_TESTS_ONLY=1 Scripts/run-tests \
 	  --filter 'GoldenTests|StepTableTests|DiagnosticTableTests/.*comment|^(Profile|Cluster|Compose|Change)Tests\.'
 
-tables: test-build kafka-runtime ## regenerate the tables of broker properties, topic settings and instance types from Kafka's jars and moto's data
+tables: plain kafka-runtime ## regenerate the tables of broker properties, topic settings and instance types from Kafka's jars and moto's data
 	Scripts/install-python-tools aws
-	RENEW_GOLDENS=1 Scripts/run-tests --skip-build --filter 'BrokerPropertyTableTests|TopicSettingTests|InstanceTypeTests'
+	RENEW_GOLDENS=1 Scripts/run-tests --filter '^SlowCatalogTests\.'
 
 bench: build ## run the benchmark
 	Scripts/install-packages bench

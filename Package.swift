@@ -28,6 +28,8 @@ let rendering: [Target.Dependency] = state + ["Checks", "Change", "Operations", 
 /// The operator knows a cluster only by its stored description.
 let operating: [Target.Dependency] =
   facts + ["Platform", "Cluster", "Bootstrap", "Delivery", "Operations", "State", "AWS"]
+/// For the tests that run the executable.
+let commandTesting: [Target.Dependency] = rendering + ["kafka-cloud-init", "TestSupport"]
 
 let package = Package(
   name: "kafka-cloud-init",
@@ -125,9 +127,9 @@ let package = Package(
     .testTarget(
       name: "BootstrapTests",
       dependencies: rendering + ["Operator", "TestSupport"],
-      exclude: ["Commands", "Sweep", "machine.sh", "network.py"]
+      exclude: ["Commands", "machine.sh", "network.py"]
     ),
-    .testTarget(name: "CatalogTests", dependencies: facts + ["TestSupport"], exclude: ["instance_types.py"]),
+    .testTarget(name: "CatalogTests", dependencies: facts + ["TestSupport"]),
     .testTarget(name: "ServicesTests", dependencies: facts + ["Services", "TestSupport"]),
     .testTarget(name: "ProfileTests", dependencies: facts + ["Profile", "TestSupport"]),
     .testTarget(name: "ClusterTests", dependencies: cluster + ["Checks", "TestSupport"]),
@@ -144,34 +146,45 @@ let package = Package(
       exclude: ["operator-1.json", "operator-2.json"]
     ),
     .testTarget(name: "ArgumentsTests", dependencies: text + ["Arguments", "TestSupport"]),
-    .testTarget(
-      name: "DeliveryTests",
-      dependencies: rendering + ["kafka-cloud-init", "TestSupport"],
+    .testTarget(name: "DeliveryTests", dependencies: commandTesting),
+    .testTarget(name: "PagesTests", dependencies: commandTesting),
+    .testTarget(name: "CommandTests", dependencies: commandTesting),
+  ]
+)
+
+/// The target SlowNAME, in Tests/Slow/NAME.
+func slow(_ name: String, dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
+  .testTarget(name: "Slow\(name)", dependencies: dependencies, path: "Tests/Slow/\(name)", exclude: exclude)
+}
+
+// SwiftPM links all test targets into one executable, so only the manifest can save `make test` from compiling these.
+if Context.environment["FAST_TESTS_ONLY"] == nil {
+  package.targets += [
+    slow("BootstrapTests", dependencies: ["BootstrapTests"], exclude: ["Sweep"]),
+    slow("CatalogTests", dependencies: facts + ["TestSupport"], exclude: ["instance_types.py"]),
+    slow("ComposeTests", dependencies: ["ComposeTests"]),
+    slow(
+      "DeliveryTests",
+      dependencies: commandTesting,
       exclude: ["node-calls.sh", "replaced.py", "single-module.tf.json"]
     ),
-    .testTarget(
-      name: "OperationsTests",
-      dependencies: rendering + ["kafka-cloud-init", "TestSupport"],
+    slow("PagesTests", dependencies: commandTesting, exclude: ["page.py"]),
+    slow(
+      "OperationsTests",
+      dependencies: commandTesting,
       exclude: ["check_scripts.py", "procedures.sh", "shared-account.sh", "stop.sh", "tunnel.sh"]
     ),
-    .testTarget(
-      name: "PagesTests",
-      dependencies: rendering + ["kafka-cloud-init", "TestSupport"],
-      exclude: ["page.py"]
-    ),
-    .testTarget(
-      name: "CommandTests",
-      dependencies: text + ["kafka-cloud-init", "TestSupport"],
+    slow(
+      "CommandTests",
+      dependencies: ["CommandTests"],
       exclude: [
-        "Documentation/inspect-launch.sh", "Documentation/launch.sh", "Documentation/pull-request.sh",
-        "Documentation/stand-ins.sh",
-        "Documentation/steps-03a110c.txt", "Documentation/steps-be3485d.txt",
-        "Files/node_files.py",
-        "Documentation/node_settings.py",
+        "Documentation/inspect-launch.sh", "Documentation/launch.sh", "Documentation/node_settings.py",
+        "Documentation/pull-request.sh", "Documentation/stand-ins.sh", "Documentation/steps-03a110c.txt",
+        "Documentation/steps-be3485d.txt", "Files/node_files.py",
       ]
     ),
   ]
-)
+}
 
 for target in package.targets where ![.system, .plugin].contains(target.type) && target.name != "CVersion" {
   target.swiftSettings = settings

@@ -315,11 +315,14 @@ extension Trait where Self == ConditionTrait {
 }
 
 /// Tests/BootstrapTests.
-let tests = URL(fileURLWithPath: #filePath).deletingLastPathComponent().path
+private let tests = URL(fileURLWithPath: #filePath).deletingLastPathComponent().path
 /// The support functions on a node.
 let supportPath = "/etc/kafka-node/support.sh"
 /// Sources/Generator/Bootstrap/Steps.
 let steps = URL(fileURLWithPath: tests + "/../../Sources/Generator/Bootstrap/Steps").standardized.path
+/// The paths of the shell files in that directory.
+let stepFiles =
+  (try? FileManager.default.subpathsOfDirectory(atPath: steps))?.filter { $0.hasSuffix(".sh") }.sorted() ?? []
 
 /// The source of the functions that the operator runs on a node.
 let nodeFunctions = URL(fileURLWithPath: tests + "/../../Sources/Operate/Operations/OnNode").standardized.path

@@ -13,7 +13,7 @@ struct TroubleshootingPageTests {
       .flatMap { row in row.prefix(upTo: row.firstRange(of: "`: ")?.upperBound ?? row.endIndex).matches(of: /`([^`]+)`/)
       }
       .map { $0.output.1.components(separatedBy: "…") }
-    script = try ScriptTests.parts.map { try String(contentsOfFile: "\(steps)/\($0)", encoding: .utf8) }.joined()
+    script = try stepFiles.map { try String(contentsOfFile: "\(steps)/\($0)", encoding: .utf8) }.joined()
   }
 
   /// The quoted arguments of some commands in the scripts, with `…` for variables and substitutions.

@@ -1,6 +1,4 @@
 import Catalog
-import Foundation
-import TestSupport
 import Testing
 
 @Suite struct InstanceTypeTests {
@@ -41,20 +39,6 @@ import Testing
     #expect(bandwidth?.ebs == 81_250_000 && bandwidth?.network == 93_750_000)
     #expect(InstanceBandwidth(of: "t4g.medium")?.network == 32_000_000)
     for name in ["", "m5", "m5.metal", "m5.large.x", "p4d.24xlarge"] { #expect(InstanceBandwidth(of: name) == nil) }
-  }
-
-  @Test(
-    .enabled(if: LocalAWS.has("moto_server"), "needs moto: Scripts/install-python-tools aws"),
-    arguments: ["instance-types", "instance-bandwidth"]
-  )
-  func `the table matches EC2's data; make tables regenerates it`(_ table: String) throws {
-    let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "instance_types.py").path
-    let outcome = try Scratch().shell(
-      "\"$(dirname \"$(type -P moto_server)\")/python3\" '\(script)' \(table)",
-      environment: LocalAWS.environment
-    )
-    #expect(outcome.status == 0, "\(outcome.errors)")
-    try expectTable(table, outcome.output)
   }
 
   @Test(arguments: [

@@ -3,18 +3,14 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Runs the examples of README.md and docs/.
+/// Checks the examples and the links of README.md and docs/.
 ///
-/// A block that is indented or fenced as `sh` is run by bash. A `yaml` block is rendered as a whole profile, unless it is one of
+/// A block that is indented or fenced as `sh` is run by ManualCommandTests. A `yaml` block is rendered as a whole profile, unless it is one of
 /// ManualEditTests. `yaml compose` is an upstream compose file, and `yaml PATH` is an excerpt of that file. Use `text` for the rest.
 @Suite(.waiting) struct DocumentationTests {
-  private static let initOrders = ["init", "orders", "--zones", "us-east-1a,us-east-1b,us-east-1c"]
+  static let initOrders = ["init", "orders", "--zones", "us-east-1a,us-east-1b,us-east-1c"]
 
-  private static func pages(with language: String) -> [String] {
-    MarkdownPage.paths.filter { (try? MarkdownPage($0))?.blocks.contains { $0.language == language } ?? true }
-  }
-
-  @Test(arguments: pages(with: "yaml")) func `every YAML block renders`(path: String) throws {
+  @Test(arguments: MarkdownPage.paths(with: "yaml")) func `every YAML block renders`(path: String) throws {
     for block in try MarkdownPage(path).blocks
     where block.language == "yaml" && block.edit == nil && block.name != "workflow" {
       if let file = block.argument, file != "compose" {
@@ -32,33 +28,6 @@ import Testing
       )
       #expect(outcome.status == 0, "\(block.text)\(outcome.errors)")
     }
-  }
-
-  @Test(.enabled(if: LocalAWS.shared != nil, "needs the AWS CLI and moto"), arguments: pages(with: "sh"))
-  func `every command runs`(path: String) throws {
-    // PastedLaunchTests and PullRequestTests run the named blocks of that page without stand-ins, and ConfluentFileTests the block `upstream`.
-    let commands = try MarkdownPage(path).blocks.filter {
-      $0.language == "sh" && (path != "docs/paste.md" || $0.name == nil) && $0.name != "upstream"
-    }
-    .map(\.text).joined()
-    let placeholders = Set(commands.matches(of: #/\$([A-Z][A-Z_]+)/#).map(\.1)).map { ": \"${\($0):=example}\"" }
-    let scratch = try Scratch()
-    let outcome = try #require(LocalAWS.shared).shell(
-      """
-      CHECKOUT='\(Scratch.checkout.path)' HOME=$PWD AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount())
-      . "$CHECKOUT/Tests/CommandTests/Documentation/stand-ins.sh"
-      kafka-cloud-init \(Self.initOrders.joined(separator: " ")) --delivery launch-template --email ops@example.com
-      kafka-cloud-init render orders
-      . output/orders/variables.sh
-      select_broker 1
-      STOPPED=i-0 OPERATOR_ROLE=example
-      \(placeholders.joined(separator: "\n"))
-      \(commands)
-      """,
-      in: scratch
-    )
-    let problems = (try? scratch.read("problems")) ?? ""
-    #expect(outcome.status == 0 && problems.isEmpty, "\(problems)\(outcome.errors.suffix(1_000))")
   }
 
   @Test(arguments: MarkdownPage.paths)

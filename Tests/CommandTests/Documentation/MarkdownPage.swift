@@ -22,6 +22,11 @@ struct MarkdownPage {
     + ((try? FileManager.default.subpathsOfDirectory(atPath: Scratch.checkout.appending(path: "docs").path)) ?? [])
     .filter { $0.hasSuffix(".md") }.sorted().map { "docs/\($0)" }
 
+  /// The pages with a block in this language, and those that can't be read, so that their tests fail.
+  static func paths(with language: String) -> [String] {
+    paths.filter { (try? MarkdownPage($0))?.blocks.contains { $0.language == language } ?? true }
+  }
+
   let text: String
   private(set) var blocks: [Block] = []
 

@@ -21,7 +21,7 @@ import Testing
 
   @Test(arguments: MarkdownPage.paths) func `each block survives pasting`(path: String) throws {
     let page = try MarkdownPage(path)
-    let texts = [page.text] + (path.hasPrefix("docs/") ? [try HelpPageTests.onTerminal(path)] : [])
+    let texts = [page.text] + (path.hasPrefix("docs/") ? [try helpOnTerminal(path)] : [])
     let pasted = try texts.flatMap { try copies(of: page, from: $0) }
     let sensitive = pasted.filter { ["yaml", "python"].contains($0.block.language) }
     #expect(sensitive.filter { $0.copy != $0.block.text }.map(\.copy) == [])

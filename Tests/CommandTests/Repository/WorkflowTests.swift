@@ -66,14 +66,13 @@ import Testing
     #expect(try Scratch().execute([script, "test.log"]).status != 0)
   }
 
-  /// A renamed suite would otherwise move to `make test` unnoticed.
-  @Test func `everything on the list of slow suites exists`() throws {
+  /// CI would otherwise run all tests of a renamed suite, unnoticed.
+  @Test func `every sampled suite exists`() throws {
     let outcome = try Scratch().shell(
       """
-      cd "$CHECKOUT/Tests"
-      sed 's/ *#.*//; /^$/d' slow-suites.txt | while IFS=./ read -r target suite test; do
-        grep -rl "struct $suite\\b" "$target" | xargs -r cat | grep -F "func $test" > /dev/null ||
-          echo "$target.$suite/$test"
+      cd "$CHECKOUT/Tests/Slow"
+      sed '/^#/d; s/^Slow//' sampled-suites.txt | while IFS=. read -r target suite; do
+        grep -rq "struct $suite\\b" "$target" || echo "$target.$suite"
       done
       """,
       environment: ["CHECKOUT": Scratch.checkout.path]

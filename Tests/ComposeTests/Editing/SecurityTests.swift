@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// Container settings in a secured cluster.
-@Suite(.waiting) struct SecurityTests {
+struct SecurityTests {
   /// A secured cluster with a given release, size and metadata service.
   struct Case: CustomTestStringConvertible {
     let release: Release
@@ -39,7 +39,7 @@ import Testing
     }
   }
 
-  private static let cases =
+  static let cases =
     ReleaseLine.all.compactMap { line in
       Release.all.first { $0.line.major == line.major && $0.line.minor == line.minor }
     }.flatMap { release in
@@ -50,28 +50,6 @@ import Testing
     + ["5.5.0", "7.9.0"].compactMap(Release.named).flatMap { release in
       [1, 3].map { Case(release: release, nodes: $0, metadataService: "zookeeper", hasZooKeeperTLS: true) }
     }
-
-  /// Properties that only the authorizer or Confluent's wrapper reads, or that the image derives from its own
-  /// variables.
-  private static let foreign: Set<String> = ["super.users", "confluent.support.metrics.enable", "heap.opts", "opts"]
-
-  @Test(.enabled(if: ReleaseParser.runtime != nil, "needs Kafka's jars: make kafka-runtime"), arguments: cases)
-  func `Kafka and ZooKeeper of every release line accept a secured environment and know all its properties`(_ one: Case)
-    throws
-  {
-    let file = try composed(one.profile, node: one.nodes - 1)
-    for service in ["zookeeper", "controller", "broker"] where file.services.contains(service) {
-      let environment = file.containerEnvironment(service, ["KEY_STORE_PASSWORD": "secret"])
-      let answer = try ReleaseParser.shared.answer(
-        to: environment,
-        of: service == "zookeeper" ? "zookeeper" : "kafka",
-        release: one.release.version
-      )
-      #expect(answer.hasPrefix("accepted"), "\(service): \(answer)")
-      let unknown = answer.split(separator: "not Kafka's: ").dropFirst().joined().split(separator: " ").map(String.init)
-      #expect(Set(unknown).subtracting(Self.foreign) == [], "\(service): \(answer)")
-    }
-  }
 
   @Test(arguments: cases) func `no service in a secured cluster connects to Kafka in plaintext`(_ one: Case) throws {
     let file = try composed(one.profile)
