@@ -4,7 +4,7 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := build
 
-# The debug build takes a minute, and is enough for rendering and for the tests.
+# The debug build takes two minutes, and is enough for rendering and for the tests.
 plain := .build/debug/kafka-cloud-init
 # The release build takes three times as long, and longer still with debug information.
 program := .build/release/kafka-cloud-init

@@ -186,22 +186,18 @@ if Context.environment["FAST_TESTS_ONLY"] == nil {
   ]
 }
 
-for target in package.targets where ![.system, .plugin].contains(target.type) && target.name != "CVersion" {
-  target.swiftSettings = settings
-}
-
+/// A module compiles about a third faster as a whole, because each batch of files would repeat the work on its declarations and macros.
 let wholeModule: [String] = [
   "-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo", "-num-threads", "2",
 ]
 
-// Every stage processes text with these modules. Unoptimized, they would dominate the time of the tests.
-for target in package.targets where ["Text", "YAML"].contains(target.name) {
-  target.swiftSettings?.append(.unsafeFlags(["-O"] + wholeModule, .when(configuration: .debug)))
+for target in package.targets where ![.system, .plugin].contains(target.type) && target.name != "CVersion" {
+  target.swiftSettings = settings + [.unsafeFlags(wholeModule, .when(configuration: .debug))]
 }
 
-// A test module compiles about a third faster as a whole, because each batch of files would expand the testing macros again.
-for target in package.targets where target.isTest {
-  target.swiftSettings?.append(.unsafeFlags(wholeModule))
+// Every stage processes text with these modules. Unoptimized, they would dominate the time of the tests.
+for target in package.targets where ["Text", "YAML"].contains(target.name) {
+  target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
 }
 
 // On Linux, SwiftPM looks for XCTest cases in the index of each test module, and fails without it. Scripts/build disables the

@@ -36,13 +36,15 @@ struct MarkdownPage {
     self.text = text
     var lines = text.split(separator: "\n", omittingEmptySubsequences: false)[...]
     var (section, followsBlankLine) = ("", true)
+    // A literal in the loop would be compiled for each line.
+    let heading = #/(?:## |\*\*Step \d+: |<details><summary>)([\w ]+)/#
     while let line = lines.popFirst() {
       let indentation = line.prefix { $0 == " " }.count
       let content = line.dropFirst(indentation)
       func joined(_ lines: some Sequence<Substring>) -> String {
         lines.map { "\($0.dropFirst(indentation))\n" }.joined()
       }
-      if let title = line.prefixMatch(of: #/(?:## |\*\*Step \d+: |<details><summary>)([\w ]+)/#) {
+      if let title = line.prefixMatch(of: heading) {
         section = String(title.1)
       } else if content.hasPrefix("```") {
         let info = content.dropFirst(3).split(separator: " ").map(String.init)
