@@ -153,9 +153,10 @@ schema: plain ## regenerate docs/profile.schema.json
 	$(plain) schema > docs/profile.schema.json
 
 # findings.txt collects the diagnostics that the tests of four modules compare.
-goldens: plain ## regenerate Tests/Goldens and the tables in docs/findings.md, docs/node.md and docs/profile.md
+goldens: ## regenerate Tests/Goldens and the tables in docs/findings.md, docs/node.md and docs/profile.md
+	FAST_TESTS_ONLY=1 $(MAKE) --no-print-directory test-build
 	rm -f Tests/Goldens/findings.txt
-	RENEW_GOLDENS=1 FAST_TESTS_ONLY=1 Scripts/run-tests \
+	RENEW_GOLDENS=1 Scripts/run-tests --skip-build \
 	  --filter 'GoldenTests|StepTableTests|DiagnosticTableTests/.*comment|^(Profile|Cluster|Compose|Change)Tests\.'
 
 tables: plain kafka-runtime ## regenerate the tables of broker properties, topic settings and instance types from Kafka's jars and moto's data
