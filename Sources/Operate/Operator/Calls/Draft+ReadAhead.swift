@@ -1,5 +1,4 @@
 import AWS
-import Operations
 import Platform
 
 /// A part of a plan that only reads, and depends on no other part.

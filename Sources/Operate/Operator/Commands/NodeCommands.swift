@@ -1,5 +1,4 @@
 import AWS
-import Operations
 import Platform
 
 struct LagCommand: Command {

@@ -1,5 +1,4 @@
 import AWS
-import Operations
 
 /// Unlike a `ChangingCommand`, it doesn't ask whose the cluster is, because a bundle affects no cluster that doesn't name its hash.
 struct UploadBundleCommand: Command {

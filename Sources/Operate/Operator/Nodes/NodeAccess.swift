@@ -1,5 +1,4 @@
 import AWS
-import Operations
 import Platform
 
 typealias NodeBatch = (instance: Instance, functions: [NodeFunction])
