@@ -6,7 +6,7 @@ SHELL := /bin/bash
 
 # The debug build takes two minutes, and is enough for rendering and for the tests.
 plain := .build/debug/kafka-cloud-init
-# The release build takes three times as long, and longer still with debug information.
+# The release build takes several times as long, and longer still with debug information.
 program := .build/release/kafka-cloud-init
 # The executable that users get: the release build, stripped, and unpacked from the archive of `make dist`.
 unpacked := .build/unpacked/bin/kafka-cloud-init

@@ -186,7 +186,7 @@ if Context.environment["FAST_TESTS_ONLY"] == nil {
   ]
 }
 
-/// A module compiles about a third faster as a whole, because each batch of files would repeat the work on its declarations and macros.
+/// A module compiles faster as a whole, because each batch of its files would repeat the work on declarations and macros.
 let wholeModule: [String] = [
   "-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo", "-num-threads", "2",
 ]

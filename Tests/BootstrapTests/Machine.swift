@@ -320,7 +320,7 @@ private let tests = URL(fileURLWithPath: #filePath).deletingLastPathComponent().
 let supportPath = "/etc/kafka-node/support.sh"
 /// Sources/Generator/Bootstrap/Steps.
 let steps = URL(fileURLWithPath: tests + "/../../Sources/Generator/Bootstrap/Steps").standardized.path
-/// The paths of the shell files in that directory.
+/// The shell files under `steps`, as relative paths.
 let stepFiles =
   (try? FileManager.default.subpathsOfDirectory(atPath: steps))?.filter { $0.hasSuffix(".sh") }.sorted() ?? []
 

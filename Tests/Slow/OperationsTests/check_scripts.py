@@ -4,7 +4,7 @@ import pathlib
 import re
 import sys
 
-SOURCES = pathlib.Path(__file__).parents[2] / "Sources"
+SOURCES = pathlib.Path(__file__).parents[3] / "Sources"
 STEPS = SOURCES / "Generator/Bootstrap/Steps"
 paths = [*SOURCES.glob("Operate/Operations/OnNode/*.sh"), STEPS / "Kafka/kafka.sh", STEPS / "Kafka/create-topic.sh",
          STEPS / "Security/split-acls.sh"]

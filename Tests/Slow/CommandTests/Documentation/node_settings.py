@@ -5,7 +5,7 @@ import re
 import sys
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "Harnesses/RealKafka"))
+sys.path.insert(0, str(pathlib.Path(__file__).parents[3] / "Harnesses/RealKafka"))
 
 from harness.profile import Node  # noqa: E402
 
