@@ -123,7 +123,7 @@ let package = Package(
     ),
     .testTarget(name: "TextTests", dependencies: ["Text", "TestSupport"]),
     .testTarget(name: "DiagnosticsTests", dependencies: text + ["TestSupport"]),
-    .testTarget(name: "YAMLTests", dependencies: text + ["YAML"]),
+    .testTarget(name: "YAMLTests", dependencies: text + ["YAML", "TestSupport"]),
     .testTarget(
       name: "BootstrapTests",
       dependencies: rendering + ["Operator", "TestSupport"],

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 import YAML
 
@@ -58,7 +59,7 @@ struct InteroperabilityTests {
   }
 
   @Test func `PyYAML reads back random documents`() throws {
-    var generator = SeededGenerator(state: 4)
+    var generator = SeededGenerator(seed: 4)
     let nodes = (0..<500).map { _ in generator.node() }
     #expect(try PyYAML.differences(nodes.map { ($0.yaml, $0.json) }) == "")
   }

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 import YAML
 
@@ -51,7 +52,7 @@ import YAML
   }
 
   @Test(arguments: 0..<20) func `Foundation reads random documents`(_ seed: UInt64) throws {
-    var generator = SeededGenerator(state: seed)
+    var generator = SeededGenerator(seed: seed)
     for _ in 0..<20 {
       let texts = (0..<20).map { _ in generator.text() }
       let read = try JSONDecoder().decode(

@@ -1,4 +1,5 @@
 import Diagnostics
+import TestSupport
 import Testing
 import YAML
 
@@ -35,7 +36,7 @@ let exampleDocument = """
 
 @Suite struct RoundTripTests {
   @Test(arguments: 0..<40) func `random documents survive a round trip`(_ seed: UInt64) throws {
-    var generator = SeededGenerator(state: seed)
+    var generator = SeededGenerator(seed: seed)
     for _ in 0..<50 {
       let node = generator.node()
       #expect(try YAMLNode.parsed(node.yaml).shape == node.shape)
@@ -78,7 +79,7 @@ let exampleDocument = """
   }
 
   @Test(arguments: 0..<20) func `random YAML punctuation gives a node or an error`(_ seed: UInt64) throws {
-    var generator = SeededGenerator(state: seed)
+    var generator = SeededGenerator(seed: seed)
     for _ in 0..<100 {
       try check(Array((0..<5).map { _ in generator.text() }.joined(separator: "\n").utf8))
     }

@@ -1,8 +1,6 @@
 import TestSupport
 import Testing
 
-@testable import CommandTests
-
 /// Changes of the compose file that need a boot step or a login which a running node lacks.
 @Suite(.waiting) struct BootNeedTests {
   private static let registry = "123456789012.dkr.ecr.ap-northeast-2.amazonaws.com"

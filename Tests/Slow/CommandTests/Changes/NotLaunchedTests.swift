@@ -2,8 +2,6 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import CommandTests
-
 /// `--not-launched` allows any change until a launch is recorded.
 @Suite(.waiting) struct NotLaunchedTests {
   /// Edits of `prod` that are rejected or staged for a running cluster, and harmless ones.

@@ -2,8 +2,6 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import CommandTests
-
 /// Size decides how a node's files are encoded, and never what the node does.
 @Suite(.waiting) struct PackingTests {
   private struct Node: Decodable {

@@ -2,8 +2,6 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import CommandTests
-
 /// User-data at EC2's limit of 16,384 bytes.
 @Suite(.waiting) struct SizeTests {
   /// Writes a profile that adds about `count` bytes of compressible or random text to the user-data.

@@ -2,8 +2,6 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import CommandTests
-
 /// Corrupt profiles are reported as errors and never crash the program.
 @Suite(.waiting) struct FuzzTests {
   private func expectNoCrash(_ profile: some Collection<UInt8>, _ scratch: Scratch) throws {
